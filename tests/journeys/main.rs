@@ -36,6 +36,7 @@ mod secured;
 mod servers;
 mod shop;
 mod silence;
+mod smoke;
 mod staff;
 mod stopping;
 mod three_brokers;
