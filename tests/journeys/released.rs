@@ -1,12 +1,14 @@
 //! What a released build stored opens with this one, and goes on.
 //!
 //! `tests/released/COMMIT/` has what that commit's binary left: `serve`'s folder,
-//! and of the roles the topic's records and the database. To add one, have its
-//! binary write it, and commit the folder:
+//! a full and an incremental backup of it, and of the roles the topic's records
+//! and the database. To add one, have its binary write it, and commit the folder:
 //!
 //! ```text
 //! USHER_RELEASED=COMMIT=path/to/usher compose/stack run -- cargo test --test journeys released::
 //! ```
+
+mod staff;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -28,6 +30,8 @@ use crate::{raw_topic, room};
 /// The shop's public key, and a claim of hers until the year 2100.
 const JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg":"EdDSA","x":"iojj3XQJ8ZX9UtstPLpdcspnCb8dlBIb83SIAbQPb1w"}]}"#;
 const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZCI6ImEifQ.eyJpc3MiOiJzaG9wIiwiYXVkIjoiY2xhaW1zIiwic3ViIjoiYW5uIiwiZXhwIjo0MTAyNDQ0ODAwfQ.TQcNPejTBwxxdSMgUBDoQRSwmc7S8CQZx-50JylhlgEDYSB40_OKclUc1L0hP5DF7twhUIGF2rwChI_ZxP2YBQ";
+/// Restored in this order, they hold the same log as the data directory.
+pub(crate) const BACKUPS: [&str; 2] = ["full.usher", "incremental.usher"];
 /// How long drawing a lobby and sending what waited may take.
 const WITHIN: Duration = Duration::from_secs(60);
 
@@ -41,9 +45,11 @@ pub(crate) struct Told {
     lobby: Vec<String>,
     /// Webhooks that nobody had taken: type and subject.
     waiting: Vec<(String, String)>,
+    /// None for releases of log format 1.
+    staff: Option<staff::Issued>,
 }
 
-fn released() -> PathBuf {
+pub(crate) fn released() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
 }
 
@@ -63,7 +69,11 @@ fn folders() -> Vec<PathBuf> {
 }
 
 fn run(program: &str, arguments: &[&str]) {
-    let output = Command::new(program).args(arguments).output().expect("the program is there");
+    let output = Command::new(program)
+        .args(arguments)
+        .env_remove("USHER_RELEASED")
+        .output()
+        .expect("the program is there");
     assert!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr));
 }
 
@@ -125,6 +135,7 @@ pub(crate) async fn play(at: impl Fn(&str) -> Doors) -> Told {
     }
     Told {
         answers,
+        staff: None,
         ann: ann.ticket.to_string(),
         lobby: five.iter().map(|visitor| visitor.ticket.to_string()).collect(),
         waiting: vec![
@@ -190,64 +201,88 @@ fn read_told(folder: &Path, name: &str) -> Told {
     serde_json::from_str(&fs::read_to_string(folder.join(name)).unwrap()).unwrap()
 }
 
+/// The settings of the `serve` that wrote the fixtures. `scratch` takes the files that they name.
+fn serve_settings(data: &Path, scratch: &Path, shop: &Shop) -> Vec<(String, String)> {
+    let settings = [
+        ("USHER_DATA__DIR", data.display().to_string()),
+        ("USHER_LOG__PARTITIONS", PARTITIONS.to_string()),
+        ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
+    ];
+    let mut settings = settings.map(|(name, value)| (name.to_owned(), value)).to_vec();
+    settings.extend([shop.setting(), with_claims(scratch), staff::retired_key_setting()]);
+    settings
+}
+
+/// Has a released binary write a data directory and its backups into `folder`.
+async fn write_serve(folder: &Path, binary: &str) {
+    let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let data = dir.path().join("data");
+    let [full, incremental] = BACKUPS.map(|name| dir.path().join(name).display().to_string());
+    let back_up =
+        |to: &[&str]| run(binary, &[&["log", "copy", "--from", data.to_str().unwrap()], to].concat());
+    shop.refuse();
+    let mut usher = Process::start_other(binary, &["serve"], &serve_settings(&data, dir.path(), &shop));
+    usher.ready().await;
+    let at = |opening: &str| Doors::new(vec![usher.url()], usher.url(), opening);
+    let staff = Some(staff::play(&at(staff::OPENING), || back_up(&["--to", &full])).await);
+    write_told(folder, "serve.json", &Told { staff, ..play(at).await });
+    usher.stop().await;
+    back_up(&["--to", &incremental, "--since", &full]);
+    pack(&folder.join("serve.tar.gz"), dir.path(), &["data"]);
+    pack(&folder.join("backups.tar.gz"), dir.path(), &BACKUPS);
+}
+
+/// Log files are stored compressed, because each is preallocated to 4 MiB.
+fn pack(archive: &Path, from: &Path, names: &[&str]) {
+    run("tar", &[&["-czf", archive.to_str().unwrap(), "-C", from.to_str().unwrap()], names].concat());
+}
+
+/// Unpacks `serve.tar.gz` (a directory `data`) or `backups.tar.gz` (the files [`BACKUPS`]).
+pub(crate) fn unpack(archive: &Path, into: &Path) {
+    run("tar", &["-xzf", archive.to_str().unwrap(), "-C", into.to_str().unwrap()]);
+}
+
+/// Unpacks the data directory of the release in `folder` below `into`, and returns its path.
+pub(crate) fn unpack_serve(folder: &Path, into: &Path) -> PathBuf {
+    unpack(&folder.join("serve.tar.gz"), into);
+    into.join("data")
+}
+
+/// Starts `serve` on `data`, and checks it against `serve.json` of the release in `folder`.
+pub(crate) async fn check_serve(folder: &Path, data: &Path) {
+    let (shop, scratch) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let settings = serve_settings(data, scratch.path(), &shop);
+    let usher = Process::start(&["serve"], &settings);
+    usher.ready().await;
+    let told = read_told(folder, "serve.json");
+    let at = |opening: &str| Doors::new(vec![usher.url()], usher.url(), opening);
+    goes_on(&told, at, &shop).await;
+    if let Some(issued) = &told.staff {
+        issued.check(&at(staff::OPENING), data.to_str().unwrap(), &settings).await;
+    }
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_folder_of_a_released_serve_opens_whole_and_goes_on() {
     let _room = room::beside_others().await;
-    let shop = Shop::open().await;
-    let environment = |dir: &Path| {
-        let settings = [
-            ("USHER_DATA__DIR", dir.display().to_string()),
-            ("USHER_LOG__PARTITIONS", PARTITIONS.to_string()),
-            ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
-        ];
-        let mut settings = settings.map(|(name, value)| (name.to_owned(), value)).to_vec();
-        settings.extend([shop.setting(), with_claims(dir.parent().unwrap())]);
-        settings
-    };
     if let Some((folder, binary)) = writes() {
-        let dir = tempfile::tempdir().unwrap();
-        let data = dir.path().join("data");
-        shop.refuse();
-        let mut usher = Process::start_other(&binary, &["serve"], &environment(&data));
-        usher.ready().await;
-        let told = play(|opening| Doors::new(vec![usher.url()], usher.url(), opening)).await;
-        usher.stop().await;
-        write_told(&folder, "serve.json", &told);
-        let tar = folder.join("serve.tar.gz").display().to_string();
-        run(
-            "tar",
-            &[
-                "--create",
-                "--gzip",
-                "--sparse",
-                "--file",
-                &tar,
-                "--directory",
-                &dir.path().display().to_string(),
-                "data",
-            ],
-        );
-        shop.accept();
+        write_serve(&folder, &binary).await;
     }
     for folder in folders() {
         let dir = tempfile::tempdir().unwrap();
-        let tar = folder.join("serve.tar.gz").display().to_string();
-        run("tar", &["--extract", "--file", &tar, "--directory", &dir.path().display().to_string()]);
-        let usher = Process::start(&["serve"], &environment(&dir.path().join("data")));
-        usher.ready().await;
-        let told = read_told(&folder, "serve.json");
-        goes_on(&told, |opening| Doors::new(vec![usher.url()], usher.url(), opening), &shop).await;
+        check_serve(&folder, &unpack_serve(&folder, dir.path())).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
     let _room = room::beside_others().await;
-    let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let dir = tempfile::tempdir().unwrap();
     let place = async || {
-        let mut place = Place::new().await;
-        place.environment.extend([shop.setting(), with_claims(dir.path())]);
-        place
+        let (mut place, shop) = (Place::new().await, Shop::open().await);
+        place.environment.extend([shop.setting(), with_claims(dir.path()), staff::retired_key_setting()]);
+        place.tell(&[("USHER_RECEIPT__KEYS", format!(r#"[{{id = "r", secret = "{}A"}}]"#, "r".repeat(42)))]);
+        (place, shop)
     };
     let start = async |binary: &str, place: &Place| {
         let mut migrate = Process::start_other(binary, &["migrate"], &place.environment);
@@ -260,10 +295,12 @@ async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
         roles
     };
     if let Some((folder, binary)) = writes() {
-        let place = place().await;
+        let (place, shop) = place().await;
         shop.refuse();
         let mut roles = start(&binary, &place).await;
-        let told = play(|opening| Doors::new(vec![roles[0].url()], roles[2].url(), opening)).await;
+        let at = |opening: &str| Doors::new(vec![roles[0].url()], roles[2].url(), opening);
+        let staff = Some(staff::play(&at(staff::OPENING), || ()).await);
+        let told = Told { staff, ..play(at).await };
         for role in &mut roles {
             role.stop().await;
         }
@@ -271,10 +308,9 @@ async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
         raw_topic::save(&place, &folder.join("topic.jsonl"));
         let sql = folder.join("database.sql").display().to_string();
         run("pg_dump", &["--no-owner", "--inserts", "--file", &sql, place.told("USHER_POSTGRES__URL")]);
-        shop.accept();
     }
     for folder in folders() {
-        let place = place().await;
+        let (place, shop) = place().await;
         raw_topic::restore(&place, &folder.join("topic.jsonl")).await;
         let sql = folder.join("database.sql").display().to_string();
         run(
@@ -288,5 +324,8 @@ async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
         at("evening").caught_up(told.answers[0].1["as_of"].as_str().unwrap()).await;
         at("claims").caught_up(told.answers[3].1["as_of"].as_str().unwrap()).await;
         goes_on(&told, at, &shop).await;
+        if let Some(issued) = &told.staff {
+            issued.check(&at(staff::OPENING), "kafka", &place.environment).await;
+        }
     }
 }
