@@ -4,6 +4,7 @@
 #
 # The first start builds usher, which takes some minutes. Then http://127.0.0.1:8080 has a concert that
 # opens half a minute later; the console's key is below. `down --volumes` ends it with all of its data.
+# Without Docker, compose/demo runs the same.
 #
 # The servers alone, with the settings of compose/stack (which runs the same ones natively, and three
 # brokers too):
@@ -25,6 +26,8 @@ x-usher: &usher
       # `dist`, which is for production, takes some minutes more.
       PROFILE: release
   read_only: true
+  # Rehearsals that are started in the console write temporary files.
+  tmpfs: ["/tmp:mode=1777"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   environment: &settings
@@ -32,8 +35,12 @@ x-usher: &usher
     USHER_REDIS__URL: redis://redis:6379/0
     USHER_POSTGRES__URL: postgres://usher:usher@postgres:5432/usher
     USHER_AUTH__OPERATOR_KEY: an-operator-key-for-trying-it-out
+    USHER_AUTH__MERCHANT_KEY: a-merchant-key-for-trying-it-all-out
     USHER_DRAW__KEYS: '[{id = "compose", secret = "a-key-of-draws-for-trying-it-out"}]'
     USHER_PASS__KEYS: '[{id = "compose", secret = "YS1rZXktb2YtcGFzc2VzLWZvci10cnlpbmctaXQtb3U"}]'
+    # Signs QR codes and receipts.
+    USHER_RECEIPT__KEYS: '[{id = "compose-receipts", secret = "cmVjZWlwdC1rZXktZm9yLXRyeWluZy11c2hlci1vdXQ"}]'
+    # To send webhooks, add USHER_WEBHOOKS__RECEIVERS with an https URL (docs/webhooks.md).
 
 services:
   migrate:

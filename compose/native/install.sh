@@ -25,6 +25,7 @@ missing_packages() {
   command -v mvn >/dev/null || echo maven
   { command -v redis-server && command -v redis-cli; } >/dev/null || echo redis-server
   postgres_bin >/dev/null || echo postgresql
+  command -v curl >/dev/null || echo curl
   command -v caddy >/dev/null || echo caddy
   [[ -x /usr/sbin/pgbouncer ]] || command -v pgbouncer >/dev/null || echo pgbouncer
 }

@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # The directory in which a stack of `compose/stack` keeps its data, its layout and its ports.
 
+PORTS_TAKEN=${TMPDIR:-/tmp}/usher-ports.$UID
+
 # The directory is its own lock: whoever changes the stack holds it.
 lock() {
   while :; do

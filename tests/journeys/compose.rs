@@ -9,6 +9,7 @@ use serde_norway::Value;
 use crate::process::Process;
 use crate::proxy::Proxy;
 use crate::servers::Place;
+use crate::smoke::{Smoke, Target};
 use crate::{readme, room};
 
 fn read(name: &str) -> String {
@@ -22,9 +23,9 @@ fn services() -> Value {
     file["services"].clone()
 }
 
-/// Starts a service of usher. The servers are those of the tests, and a place of
+/// The settings of a service. The servers are those of the tests, and a place of
 /// its own in them; all else is as the file says.
-fn start(service: &Value, place: &Place, data: &Path) -> Process {
+fn environment(service: &Value, place: &Place, data: &Path) -> Vec<(String, String)> {
     assert_eq!(service["image"], "usher");
     let stated = service["environment"].as_mapping().unwrap().iter();
     let stated = stated.map(|(name, value)| (name.as_str().unwrap(), value.as_str().unwrap()));
@@ -40,15 +41,24 @@ fn start(service: &Value, place: &Place, data: &Path) -> Process {
         }
     }
     environment.push(("USHER_DATA__DIR".to_owned(), data.display().to_string()));
-    let words: Vec<&str> = service["command"].as_str().unwrap().split(' ').collect();
-    Process::start(&words, &environment)
+    // A service that the file gives no address must not get one from the tests.
+    for address in ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"] {
+        environment.retain(|(name, _)| name != address || service["environment"].get(address).is_some());
+    }
+    environment
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn its_roles_show_an_opening_behind_its_proxy() {
+async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
     let _room = room::beside_others().await;
     let (services, place, data) = (services(), Place::new().await, tempfile::tempdir().unwrap());
-    let start = |name: &str| start(&services[name], &place, data.path());
+    let smoke = Smoke::new();
+    let settings =
+        |name: &str| [environment(&services[name], &place, data.path()), vec![smoke.receiver()]].concat();
+    let start = |name: &str| {
+        let words: Vec<&str> = services[name]["command"].as_str().unwrap().split(' ').collect();
+        Process::start(&words, &settings(name))
+    };
     let mut migrate = start("migrate");
     assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
     let roles = ["command", "projector", "query"].map(|name| (name, start(name)));
@@ -66,6 +76,10 @@ async fn its_roles_show_an_opening_behind_its_proxy() {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
     assert_eq!([status("/metrics").await, status("/health/ready").await], [404, 404]);
+    let (url, saved) = (&proxy.url(), data.path().join("smoke.json"));
+    let target = Target { queries: url, commands: url, log: "kafka", environment: &settings("command") };
+    // Saving creates and revokes API keys, which every role must learn of.
+    smoke.passes(target, &["--save", saved.to_str().unwrap()]).await;
     let said = tokio::task::block_in_place(|| readme::journey(&proxy.url(), &proxy.url()));
     assert!(said.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{said}");
 }

@@ -9,6 +9,7 @@ mod authority;
 mod compose;
 mod connections;
 mod crowd;
+mod demo;
 mod draw;
 mod embedded;
 mod key_rings;

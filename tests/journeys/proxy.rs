@@ -21,7 +21,8 @@ impl Proxy {
         let (home, port) = (tempfile::tempdir().unwrap(), free_port());
         let config = home.path().join("Caddyfile");
         assert!(caddyfile.contains("\n:8080 {"), "{caddyfile}");
-        let caddyfile = caddyfile.replace("\n:8080 {", &format!("\nhttp://127.0.0.1:{port} {{"));
+        let caddyfile =
+            caddyfile.replace("\n:8080 {", &format!("\nhttp://127.0.0.1:{port} {{\n\tbind 127.0.0.1"));
         std::fs::write(&config, &caddyfile).unwrap();
         let log = std::fs::File::create(home.path().join("log")).unwrap();
         let child = Command::new("caddy")
