@@ -13,6 +13,7 @@ use crate::audit::{self, AuditAct};
 use crate::config::Config;
 use crate::log_copy::{self, LogAct};
 use crate::plan::PlanCommand;
+use crate::roles::capabilities::{self, Service};
 use crate::sample::sample_opening;
 use crate::shutdown::Shutdown;
 use crate::verify_draw::VerifyDraw;
@@ -97,6 +98,18 @@ enum Role {
     Settings,
     /// Prints a sample opening that opens in half a minute, to be scheduled.
     Sample,
+}
+
+impl Role {
+    fn service(&self) -> Option<Service> {
+        match self {
+            Self::Serve { .. } => Some(Service::Serve),
+            Self::Command { .. } => Some(Service::Command),
+            Self::Projector(Projector { act: None }) => Some(Service::Projector),
+            Self::Query => Some(Service::Query),
+            _ => None,
+        }
+    }
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -234,6 +247,9 @@ impl Cli {
 
 async fn run_role(role: Role, config: Config) -> Result<(), roles::RoleError> {
     let shutdown = Shutdown::on_signal(Duration::from_secs(config.http.shutdown_delay_s))?;
+    if let Some(service) = role.service() {
+        capabilities::log_disabled(service, &config);
+    }
     match role {
         Role::Serve { sample } => roles::serve::run(config, sample, shutdown).await,
         Role::Command { sample } => roles::command::run(config, sample, shutdown).await,
