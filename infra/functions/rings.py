@@ -1,4 +1,4 @@
-"""Key rings of draws and passes, as usher's settings have them: the first key is used, the others are still known."""
+"""Key rings of draws, passes and receipts, as in usher's settings: the first key signs, the others still verify."""
 
 import json
 import secrets
@@ -17,8 +17,8 @@ class Ring:
     nothing has to happen at once.
     """
 
-    def __init__(self, keep: int) -> None:
-        """`keep`: how many keys there are at most, with those that are used no more."""
+    def __init__(self, keep: int | None) -> None:
+        """`keep`: how many keys there are at most, with those that are used no more. None: all are kept."""
         self.keep = keep
 
     def new(self, _role: str, old: Value) -> Value:

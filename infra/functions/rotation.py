@@ -38,6 +38,8 @@ KINDS: Mapping[str, Kind] = {
     "redis": redis_users.Passwords(),
     "draw": rings.Ring(keep=36),
     "pass": rings.Ring(keep=3),
+    # QR codes and receipts never expire. A secret of 64 KB holds 60 years of monthly keys.
+    "receipt": rings.Ring(keep=None),
     "webhooks": webhooks.Receivers(),
 }
 

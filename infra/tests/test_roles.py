@@ -157,3 +157,7 @@ def test_a_visitor_gets_a_place_and_sees_it(running: dict[str, str]) -> None:
     assert seen["state"] == "lobby"
     status = ask("GET", f"{running['query']}/v1/openings/{opening}?after={joined['as_of']}")
     assert status["seats"]["free"] > 0
+
+
+def test_command_has_keys_for_qr_codes_and_receipts(running: dict[str, str]) -> None:
+    assert len(ask("GET", f"{running['command']}/.well-known/usher-receipts.json")["keys"]) == 2

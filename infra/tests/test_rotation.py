@@ -115,7 +115,7 @@ def keys(arn: str) -> list[str]:
 
 
 def test_a_key_is_known_for_a_whole_period_before_it_is_used() -> None:
-    for kind in ("draw", "pass"):
+    for kind in ("draw", "pass", "receipt"):
         arn = begin(f"command/{kind}")
         rings = [keys(arn)]
         for _ in range(4):
@@ -132,6 +132,14 @@ def test_draw_keys_are_kept_for_openings_that_were_scheduled_with_them() -> None
     for _ in range(12):
         rotate(arn)
     assert first in keys(arn)
+
+
+def test_rotation_never_drops_a_receipt_key() -> None:
+    arn = begin("command/receipt")
+    for _ in range(40):
+        before = set(keys(arn))
+        rotate(arn)
+        assert before < set(keys(arn))
 
 
 def test_redis_takes_the_new_password_beside_the_old_one(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -143,9 +143,9 @@ def test_prod_refuses_to_be_deleted_and_dev_does_not() -> None:
         assert windows == {30 if protected else 0}
 
 
-def test_the_keys_of_draws_outlive_their_region() -> None:
+def test_the_keys_of_draws_and_receipts_outlive_their_region() -> None:
     copied = {it.values["name"] for it in root("prod").all("aws_secretsmanager_secret") if it.values["replica"]}
-    assert copied == {"usher-prod/command/draw"}
+    assert copied == {"usher-prod/command/draw", "usher-prod/command/receipt"}
 
 
 def test_only_dev_sleeps() -> None:

@@ -135,7 +135,7 @@ variable "datadog" {
 }
 
 variable "second_region" {
-  description = "The region that has the keys of draws, too. Null: none."
+  description = "The region that has the keys of draws and receipts, too. Null: none."
   type        = string
   default     = null
 }

@@ -2,10 +2,10 @@
 # in Terraform's state or on anybody's screen.
 
 locals {
-  # What there is of each role's: `postgres` and `redis` are passwords, `draw` and `pass` key rings. Who is told of
-  # bookings, with the secrets that sign it, is written by hand (docs/aws.md).
+  # What there is of each role's: `postgres` and `redis` are passwords, `draw`, `pass` and `receipt` key rings.
+  # Who is told of bookings, with the secrets that sign it, is written by hand (docs/aws.md).
   kinds = {
-    command   = ["postgres", "draw", "pass"]
+    command   = ["postgres", "draw", "pass", "receipt"]
     query     = ["postgres", "redis"]
     projector = ["postgres", "redis", "webhooks"]
     migrate   = ["postgres"]
@@ -21,8 +21,9 @@ resource "aws_secretsmanager_secret" "this" {
   recovery_window_in_days = var.protected ? 30 : 0
 
   # Openings that wait for their draw need the key that they were scheduled with, wherever they go on.
+  # Sold tickets need the key that signed their QR codes.
   dynamic "replica" {
-    for_each = each.value.kind == "draw" ? var.second_region[*] : []
+    for_each = contains(["draw", "receipt"], each.value.kind) ? var.second_region[*] : []
     content {
       region = replica.value
     }

@@ -51,6 +51,7 @@ locals {
 
           USHER_PASS__ISSUER        = role == "command" ? var.domain : null
           USHER_PASS__KEYS          = lookup(local.secret[role], "pass.keys", null)
+          USHER_RECEIPT__KEYS       = lookup(local.secret[role], "receipt.keys", null)
           USHER_DRAW__KEYS          = lookup(local.secret[role], "draw.keys", null)
           USHER_WEBHOOKS__RECEIVERS = lookup(local.secret[role], "webhooks.receivers", null)
         } : key => value if value != null
