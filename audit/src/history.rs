@@ -265,6 +265,7 @@ impl History {
             | Event::RefundPaid(_)
             | Event::CheckedIn(_)
             | Event::WriterClaimed(_)
+            | Event::KeysChanged(_)
             | Event::WriterAlive(_) => {}
         }
     }

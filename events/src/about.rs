@@ -61,7 +61,7 @@ impl Event {
             | Self::LobbyClosed(_)
             | Self::DrawHeld(_)
             | Self::WriterClaimed(_)
-            | Self::WriterAlive(_) => {}
+            | Self::KeysChanged(_) | Self::WriterAlive(_) => {}
         }
     }
 
@@ -145,6 +145,7 @@ impl Event {
             | Self::RefundPaid(_)
             | Self::CheckedIn(_)
             | Self::WriterClaimed(_)
+            | Self::KeysChanged(_)
             | Self::WriterAlive(_) => Vec::new(),
         }
     }

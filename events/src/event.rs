@@ -18,6 +18,7 @@ use serde::de::{self, MapAccess, Visitor, value::MapAccessDeserializer};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 pub use crate::booking::*;
+pub use crate::keys::*;
 pub use crate::opening::*;
 pub use crate::tenure_records::*;
 pub use crate::waiting::*;
@@ -169,6 +170,7 @@ events! {
     RefundPaid = 1,
     WriterClaimed = 1,
     WriterAlive = 1,
+    KeysChanged = 1,
 }
 
 #[cfg(test)]

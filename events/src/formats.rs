@@ -12,7 +12,7 @@ use crate::policy::Policy;
 
 /// The newest format: this build reads it and all before it. It goes up with
 /// the first event, or version of one, that the last release cannot read.
-pub const NEWEST: u32 = 2;
+pub const NEWEST: u32 = 3;
 
 impl Event {
     /// The version that is written: the oldest that says all of it.
@@ -61,6 +61,7 @@ impl Event {
             | Self::SeatsUnblocked(_)
             | Self::BookingConfirmed(_)
             | Self::BookingCancelled(_) => self.version(),
+            Self::KeysChanged(_) => 3,
             _ => 1,
         }
     }

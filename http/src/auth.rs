@@ -114,6 +114,8 @@ struct Known {
     made: Vec<Arc<Key>>,
     /// Of either sort.
     withdrawn: Vec<Hash>,
+    /// While the revocations are unknown.
+    is_suspended: bool,
 }
 
 impl Keys {
@@ -144,7 +146,12 @@ impl Keys {
     pub fn amend(&self, made: impl Iterator<Item = KeyConfig>, withdrawn: Vec<Hash>) {
         let made = made.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
         let mut known = self.keys.write().unwrap_or_else(PoisonError::into_inner);
-        (known.made, known.withdrawn) = (made, withdrawn);
+        (known.made, known.withdrawn, known.is_suspended) = (made, withdrawn, false);
+    }
+
+    /// Responds to every API key with 503 until [`Keys::amend`] says which are revoked.
+    pub fn suspend(&self) {
+        self.keys.write().unwrap_or_else(PoisonError::into_inner).is_suspended = true;
     }
 
     /// Those of the settings.
@@ -170,7 +177,7 @@ impl Keys {
         self.all().configured.iter().any(|key| key.config.rights().any(|right| right == Right::Manage))
     }
 
-    fn find(&self, credential: &str) -> Option<Arc<Key>> {
+    fn find(&self, credential: &str) -> Result<Option<Arc<Key>>, Problem> {
         let hash = hash_of(credential);
         // Every key is compared, in constant time: how long it takes tells nothing.
         let mut found = None;
@@ -182,14 +189,20 @@ impl Keys {
                 found = Some(Arc::clone(key));
             }
         }
-        found.filter(|_| !all.withdrawn.contains(&hash))
+        if all.is_suspended && (found.is_some() || credential.starts_with("usher_")) {
+            return Err(Problem::unavailable(
+                "keys-unavailable",
+                "this instance has not loaded the key revocations yet",
+            ));
+        }
+        Ok(found.filter(|_| !all.withdrawn.contains(&hash)))
     }
 
     /// Who calls, by the `Authorization` header. Nobody is anonymous; who
     /// cannot be told is a 401.
     pub fn caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         let Some(credential) = credential(headers)? else { return Ok(Caller::Anonymous) };
-        if let Some(key) = self.find(credential) {
+        if let Some(key) = self.find(credential)? {
             return Ok(match key.config.kind {
                 KeyKind::Operator => Caller::Operator(key),
                 KeyKind::Merchant => Caller::Merchant(key),

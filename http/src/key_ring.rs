@@ -41,20 +41,45 @@ pub enum KeyRingError {
 /// The key ring. What it shows of itself are the keys' names.
 pub struct KeyRing(RwLock<Arc<Ring>>);
 
+/// The public half of a signing key.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PublicKey {
+    /// The `kid` of the tokens that it signed.
+    pub id: String,
+    /// The Ed25519 key in base64url.
+    pub x: String,
+}
+
 struct Ring {
     keys: Vec<Key>,
+    /// Former keys, which only verify.
+    retained: Vec<PublicKey>,
     published: Bytes,
 }
 
+#[derive(Clone)]
 struct Key {
-    id: String,
+    public: PublicKey,
     signing: EncodingKey,
-    verifying: DecodingKey,
+}
+
+impl Ring {
+    fn new(keys: Vec<Key>, retained: Vec<PublicKey>) -> Arc<Self> {
+        let mut ring = Self { keys, retained, published: Bytes::new() };
+        let jwk = |key: &PublicKey| json!({ "kty": "OKP", "crv": "Ed25519", "use": "sig", "alg": "EdDSA", "kid": key.id, "x": key.x });
+        ring.published = json!({ "keys": ring.public().map(jwk).collect::<Vec<_>>() }).to_string().into();
+        Arc::new(ring)
+    }
+
+    fn public(&self) -> impl Iterator<Item = &PublicKey> {
+        let active = || self.keys.iter().map(|key| &key.public);
+        active().chain(self.retained.iter().filter(move |retained| active().all(|key| key != *retained)))
+    }
 }
 
 impl fmt::Debug for KeyRing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.ring().keys.iter().map(|key| &key.id)).finish()
+        f.debug_list().entries(self.ring().public().map(|key| &key.id)).finish()
     }
 }
 
@@ -65,25 +90,41 @@ impl KeyRing {
             return Err(KeyRingError::Empty);
         }
         let mut ring: Vec<Key> = Vec::with_capacity(keys.len());
-        let mut published = Vec::with_capacity(keys.len());
         for (id, secret) in keys {
-            if ring.iter().any(|earlier| earlier.id == id) {
+            if ring.iter().any(|earlier| earlier.public.id == id) {
                 return Err(KeyRingError::Twice(id));
             }
-            let (key, x) = Key::new(id, &secret)?;
-            published.push(json!({
-                "kty": "OKP", "crv": "Ed25519", "use": "sig", "alg": "EdDSA", "kid": key.id, "x": x,
-            }));
-            ring.push(key);
+            ring.push(Key::new(id, &secret)?);
         }
-        let published = json!({ "keys": published }).to_string().into();
-        Ok(Self(RwLock::new(Arc::new(Ring { keys: ring, published }))))
+        Ok(Self(RwLock::new(Ring::new(ring, Vec::new()))))
+    }
+
+    pub(crate) fn empty() -> Self {
+        Self(RwLock::new(Ring::new(Vec::new(), Vec::new())))
     }
 
     /// From now on this is the ring. Who follows the steps by which a key is
     /// replaced has nothing refused, since the ring has both for a while.
     pub fn replace(&self, keys: &Self) {
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = keys.ring();
+        let keys = keys.ring().keys.clone();
+        let mut ring = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        *ring = Ring::new(keys, ring.retained.clone());
+    }
+
+    /// Sets the former keys that stay published and valid for verification.
+    pub fn retain(&self, retained: Vec<PublicKey>) {
+        let mut ring = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        *ring = Ring::new(ring.keys.clone(), retained);
+    }
+
+    /// The keys whose secrets the ring has.
+    pub fn active(&self) -> Vec<PublicKey> {
+        self.ring().keys.iter().map(|key| key.public.clone()).collect()
+    }
+
+    /// Whether it can neither sign nor verify.
+    pub fn is_empty(&self) -> bool {
+        self.ring().public().next().is_none()
     }
 
     fn ring(&self) -> Arc<Ring> {
@@ -98,21 +139,22 @@ impl KeyRing {
     /// `claims` as a JWT of this type.
     pub(crate) fn sign(&self, kind: &str, claims: &impl Serialize) -> Result<String, Problem> {
         let ring = self.ring();
-        let key = ring.keys.first().ok_or_else(|| Problem::internal("there is no key to sign with"))?;
-        let (typ, kid) = (Some(kind.to_owned()), Some(key.id.clone()));
+        // Only the receipt ring can be without a secret.
+        let key =
+            ring.keys.first().ok_or_else(|| Problem::not_found("cannot sign: `receipt.keys` is not set"))?;
+        let (typ, kid) = (Some(kind.to_owned()), Some(key.public.id.clone()));
         let header = Header { typ, kid, ..Header::new(Algorithm::EdDSA) };
         jsonwebtoken::encode(&header, claims, &key.signing).map_err(Problem::internal)
     }
 
     /// What checks signatures of the key with this id.
     pub(crate) fn verifying(&self, id: &str) -> Option<DecodingKey> {
-        self.ring().keys.iter().find(|key| key.id == id).map(|key| key.verifying.clone())
+        DecodingKey::from_ed_components(&self.ring().public().find(|key| key.id == id)?.x).ok()
     }
 }
 
 impl Key {
-    /// The key, and the `x` of its public part.
-    fn new(id: String, secret: &SecretString) -> Result<(Self, String), KeyRingError> {
+    fn new(id: String, secret: &SecretString) -> Result<Self, KeyRingError> {
         let plain = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
         if id.is_empty() || id.len() > 64 || !id.bytes().all(plain) {
             return Err(KeyRingError::BadId);
@@ -121,12 +163,8 @@ impl Key {
             return Err(KeyRingError::BadSecret(id));
         };
         let signing = EncodingKey::from_ed_der(&[&PKCS8_BEFORE_SEED[..], &seed].concat());
-        let public = public_x(&signing).and_then(|x| {
-            let verifying = DecodingKey::from_ed_components(&x).ok()?;
-            Some((x, verifying))
-        });
-        let Some((x, verifying)) = public else { return Err(KeyRingError::BadSecret(id)) };
-        Ok((Self { id, signing, verifying }, x))
+        let Some(x) = public_x(&signing) else { return Err(KeyRingError::BadSecret(id)) };
+        Ok(Self { public: PublicKey { id, x }, signing })
     }
 }
 
@@ -139,6 +177,11 @@ fn public_x(signing: &EncodingKey) -> Option<String> {
 /// A name for a key that has none: what its public part hashes to, so that a
 /// new key never goes by an old one's name.
 pub fn id_of(secret: &SecretString) -> Result<String, KeyRingError> {
-    let (_, x) = Key::new("unnamed".to_owned(), secret)?;
-    Ok(URL_SAFE_NO_PAD.encode(&Sha256::digest(x)[..12]))
+    public_key_of(secret).map(|key| key.id)
+}
+
+/// The public half of an unnamed key, under the id that [`id_of`] gives it.
+pub fn public_key_of(secret: &SecretString) -> Result<PublicKey, KeyRingError> {
+    let x = Key::new("unnamed".to_owned(), secret)?.public.x;
+    Ok(PublicKey { id: URL_SAFE_NO_PAD.encode(&Sha256::digest(&x)[..12]), x })
 }

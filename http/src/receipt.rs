@@ -87,6 +87,16 @@ impl ReceiptKeys {
         self.keys.replace(&keys.keys);
     }
 
+    /// A ring that cannot sign, and verifies with the keys that it is told to retain.
+    pub fn without_secrets(issuer: &str) -> Self {
+        Self { issuer: issuer.into(), keys: KeyRing::empty() }
+    }
+
+    /// The underlying key ring.
+    pub fn ring(&self) -> &KeyRing {
+        &self.keys
+    }
+
     /// The public keys, as a JSON Web Key Set (RFC 7517).
     pub fn published(&self) -> Bytes {
         self.keys.published()
@@ -135,16 +145,20 @@ pub(crate) fn read_signed<T: DeserializeOwned>(
         return Err(NoReceipt::Malformed);
     }
     let kid = header.kid.ok_or(NoReceipt::Malformed)?;
-    let key = published.find(&kid).and_then(|key| DecodingKey::from_jwk(key).ok());
-    let key = key.ok_or(NoReceipt::UnknownKey(kid))?;
     let mut validation = Validation::new(Algorithm::EdDSA);
     validation.required_spec_claims.clear();
     (validation.validate_exp, validation.validate_aud) = (false, false);
-    let read = jsonwebtoken::decode::<T>(text, &key, &validation);
-    read.map(|read| read.claims).map_err(|error| match error.kind() {
-        jsonwebtoken::errors::ErrorKind::InvalidSignature => NoReceipt::Signature,
-        _ => NoReceipt::Malformed,
-    })
+    let mut refusal = NoReceipt::UnknownKey(kid.clone());
+    // An operator may have given a new key the id of a retained one.
+    let named = published.keys.iter().filter(|key| key.common.key_id.as_ref() == Some(&kid));
+    for key in named.filter_map(|key| DecodingKey::from_jwk(key).ok()) {
+        match jsonwebtoken::decode::<T>(text, &key, &validation).map_err(|error| error.into_kind()) {
+            Ok(read) => return Ok(read.claims),
+            Err(jsonwebtoken::errors::ErrorKind::InvalidSignature) => refusal = NoReceipt::Signature,
+            Err(_) => return Err(NoReceipt::Malformed),
+        }
+    }
+    Err(refusal)
 }
 
 #[cfg(test)]

@@ -192,7 +192,8 @@ impl Record {
     /// The event it holds.
     pub fn event(&self) -> Result<Arc<Event>, DecodeError> {
         let event = self.value.event()?;
-        let of_writer = matches!(*event, Event::WriterClaimed(_) | Event::WriterAlive(_));
+        let of_writer =
+            matches!(*event, Event::WriterClaimed(_) | Event::KeysChanged(_) | Event::WriterAlive(_));
         if of_writer == self.key.is_some() {
             return Err(DecodeError::Misplaced(event.kind()));
         }

@@ -144,6 +144,8 @@ pub enum Command {
     LeaveWindow { ticket: Ticket },
     /// Ask when the opening will be over; changes nothing.
     AskWhenOver,
+    /// Asks how many people have joined with a claim.
+    AskSubjects,
     /// Ask how a ticket stands, where presence does not know; changes nothing.
     AskTicket { ticket: Ticket },
     /// Ask for what a receipt of a ticket's place says; changes nothing.
@@ -321,6 +323,7 @@ impl Command {
             | Self::Enter { .. }
             | Self::LeaveWindow { .. }
             | Self::AskWhenOver
+            | Self::AskSubjects
             | Self::AskTicket { .. }
             | Self::AskReceipt { .. }
             | Self::AskBooking { .. }
@@ -400,6 +403,7 @@ impl Command {
             Self::LeaveWindow { .. } => "leave-window",
             Self::OpenSeats => "open-seats",
             Self::AskWhenOver => "ask-when-over",
+            Self::AskSubjects => "ask-subjects",
             Self::AskTicket { .. } => "ask-ticket",
             Self::AskReceipt { .. } => "ask-receipt",
             Self::AskBooking { .. } => "ask-booking",

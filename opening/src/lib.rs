@@ -257,7 +257,7 @@ impl Opening {
             Command::Leave { ticket } => self.leave(now, *ticket),
             Command::Enter { ticket } => self.enter(now, *ticket),
             Command::LeaveWindow { ticket } => self.leave_window(now, *ticket),
-            Command::AskWhenOver => Ok(Decision::Already),
+            Command::AskWhenOver | Command::AskSubjects => Ok(Decision::Already),
             Command::AskTicket { ticket } => self.ask_ticket(ticket),
             Command::AskReceipt { ticket } => self.entry_of(ticket).map(|_| Decision::Already),
             Command::AskBooking { booking } => {
@@ -391,7 +391,10 @@ impl Opening {
             Event::RefundPaid(event) => self.refund_paid(event)?,
             Event::BookingMoved(event) => self.booking_moved(event)?,
             Event::CheckedIn(event) => self.checked_in(event)?,
-            Event::RefusalsCounted(_) | Event::WriterClaimed(_) | Event::WriterAlive(_) => {}
+            Event::RefusalsCounted(_)
+            | Event::WriterClaimed(_)
+            | Event::KeysChanged(_)
+            | Event::WriterAlive(_) => {}
         }
         Ok(())
     }
@@ -442,6 +445,7 @@ fn visitor_of(event: &Event) -> Option<&Ticket> {
         | Event::CheckedIn(_)
         | Event::RefundPaid(_)
         | Event::WriterClaimed(_)
+        | Event::KeysChanged(_)
         | Event::WriterAlive(_) => None,
     }
 }

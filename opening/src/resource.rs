@@ -159,6 +159,10 @@ pub enum Resource {
         #[serde(with = "rfc3339")]
         over_at: Timestamp,
     },
+    /// How many people have joined with a claim.
+    Subjects {
+        count: usize,
+    },
     /// There is nothing to show; never after an accepted command.
     Nothing {},
 }

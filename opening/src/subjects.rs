@@ -60,6 +60,10 @@ fn kept(subject: &Hash) -> [u8; 16] {
 }
 
 impl Subjects {
+    pub(super) fn count(&self) -> usize {
+        self.places.len()
+    }
+
     fn get(&self, subject: &Hash) -> Option<&Place> {
         let subject = kept(subject);
         let found = self.index.find(spread(&subject), |at| self.places[*at as usize].subject == subject);

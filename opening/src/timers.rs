@@ -206,6 +206,7 @@ impl Opening {
                 }
                 None => Resource::Nothing {},
             },
+            Command::AskSubjects => Resource::Subjects { count: self.subjects.count() },
             Command::AskWhenOver => Resource::Over { over_at: self.over_at() },
             Command::AskTicket { ticket } => match self.queue.get(ticket) {
                 Some(entry) => {

@@ -19,11 +19,15 @@ export async function readCode(code, keys) {
     const [head, body, signature] = code.split(".");
     const [{ typ, kid }, said] = [parsed(head), parsed(body)];
     if (typ !== "usher-booking+jwt" || typeof said.reference !== "string") return null;
-    const x = keys.find((key) => key.kid === kid)?.x;
-    const key = x && await crypto.subtle?.importKey("raw", bytes(x), "Ed25519", false, ["verify"]).catch(() => null);
-    if (!key) return { ...said, signed: false };
-    const signed = await crypto.subtle.verify("Ed25519", key, bytes(signature), new TextEncoder().encode(`${head}.${body}`));
-    return signed ? { ...said, signed } : null;
+    // A new key may have the id of a retained one.
+    const named = keys.filter((key) => key.kid === kid);
+    for (const { x } of named) {
+      const key = x && await crypto.subtle?.importKey("raw", bytes(x), "Ed25519", false, ["verify"]).catch(() => null);
+      if (!key) return { ...said, signed: false };
+      const signed = await crypto.subtle.verify("Ed25519", key, bytes(signature), new TextEncoder().encode(`${head}.${body}`));
+      if (signed) return { ...said, signed };
+    }
+    return named.length > 0 ? null : { ...said, signed: false };
   } catch {
     // People hold all kinds of codes into a camera.
     return null;

@@ -52,6 +52,15 @@ impl SubjectKeyStore for KeyFiles {
         .await
     }
 
+    async fn find(&self, opening: &OpeningId) -> Result<Option<Kept>, StoreFault> {
+        let opening = opening.clone();
+        self.run(move |dir| match read(dir, &opening) {
+            Err(fault) if fault.kind() == ErrorKind::NotFound => Ok(None),
+            read => read.map(Some),
+        })
+        .await
+    }
+
     async fn destroy(&self, opening: &OpeningId) -> Result<bool, StoreFault> {
         let opening = opening.clone();
         self.run(move |dir| destroy(dir, &opening)).await

@@ -83,8 +83,19 @@ impl Claims {
     /// Who `person` is in `opening`. Only for openings that ask for claims: it
     /// makes the opening's key.
     pub async fn subject(&self, opening: &OpeningId, person: &Person) -> Result<Hash, NoSubject> {
+        self.subject_checked(opening, person, async { Ok(true) }).await
+    }
+
+    /// Like [`Claims::subject`], but creates the key only if `is_unused` says that nobody has
+    /// joined under an earlier one.
+    pub(crate) async fn subject_checked(
+        &self,
+        opening: &OpeningId,
+        person: &Person,
+        is_unused: impl Future<Output = Result<bool, StoreFault>>,
+    ) -> Result<Hash, NoSubject> {
         match &self.keys {
-            Some(keys) => keys.subject(opening, person).await,
+            Some(keys) => keys.subject(opening, person, is_unused).await,
             None => Err(StoreFault("there is none".to_owned()).into()),
         }
     }

@@ -33,27 +33,21 @@ fn fault(error: impl std::fmt::Display) -> StoreFault {
 #[async_trait]
 impl SubjectKeyStore for PostgresKeys {
     async fn key(&self, opening: &OpeningId) -> Result<Kept, StoreFault> {
-        const READ: &str = "SELECT key FROM usher_subjects.keys WHERE opening = $1";
-        let read = || sqlx::query_scalar::<_, Option<Vec<u8>>>(READ).bind(opening.as_str());
-        let found = match read().fetch_optional(&self.pool).await.map_err(fault)? {
-            Some(found) => found,
-            None => {
-                let made = SubjectKey::random();
-                sqlx::query(
-                    "INSERT INTO usher_subjects.keys (opening, key) VALUES ($1, $2) ON CONFLICT DO NOTHING",
-                )
-                .bind(opening.as_str())
-                .bind(&made.bytes()[..])
-                .execute(&self.pool)
-                .await
-                .map_err(fault)?;
-                // Whoever made it first, this is it.
-                read().fetch_one(&self.pool).await.map_err(fault)?
-            }
+        // An existing row wins.
+        self.keep(opening, &Kept::Key(SubjectKey::random())).await?;
+        self.find(opening).await?.ok_or_else(|| fault("the key was deleted while it was being created"))
+    }
+
+    async fn find(&self, opening: &OpeningId) -> Result<Option<Kept>, StoreFault> {
+        let read = sqlx::query_scalar::<_, Option<Vec<u8>>>(
+            "SELECT key FROM usher_subjects.keys WHERE opening = $1",
+        );
+        let Some(found) = read.bind(opening.as_str()).fetch_optional(&self.pool).await.map_err(fault)? else {
+            return Ok(None);
         };
-        let Some(bytes) = found else { return Ok(Kept::Destroyed) };
+        let Some(bytes) = found else { return Ok(Some(Kept::Destroyed)) };
         let bytes = bytes.try_into().map_err(|_| fault("a key of another length"))?;
-        Ok(Kept::Key(SubjectKey::new(bytes)))
+        Ok(Some(Kept::Key(SubjectKey::new(bytes))))
     }
 
     async fn destroy(&self, opening: &OpeningId) -> Result<bool, StoreFault> {

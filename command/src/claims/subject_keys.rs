@@ -3,14 +3,14 @@
 
 use std::collections::HashMap;
 use std::fmt;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use hmac::{Hmac, Mac};
 use secrecy::{ExposeSecret, SecretBox};
 use sha2::Sha256;
-use tracing::warn;
+use tracing::{error, warn};
 use usher_events::ids::{Hash, OpeningId};
 
 use super::verify::Person;
@@ -82,6 +82,12 @@ pub trait SubjectKeyStore: fmt::Debug + Send + Sync {
     /// the same time gets the same key.
     async fn key(&self, opening: &OpeningId) -> Result<Kept, StoreFault>;
 
+    /// The key of `opening`, without creating one.
+    async fn find(&self, opening: &OpeningId) -> Result<Option<Kept>, StoreFault> {
+        let exists = self.openings().await?.contains(opening) || self.destroyed().await?.contains(opening);
+        if exists { self.key(opening).await.map(Some) } else { Ok(None) }
+    }
+
     /// Destroys the key of `opening`, for good; false when there is none.
     async fn destroy(&self, opening: &OpeningId) -> Result<bool, StoreFault>;
 
@@ -102,6 +108,9 @@ pub enum NoSubject {
     /// The opening's key was destroyed.
     #[error("the opening's subject key was destroyed")]
     Destroyed,
+    /// The store has no key, and a new one could give people who joined a second place.
+    #[error("the opening's subject key is missing")]
+    Missing,
     /// The store cannot be asked.
     #[error(transparent)]
     Store(#[from] StoreFault),
@@ -112,11 +121,13 @@ pub enum NoSubject {
 pub(super) struct SubjectKeys {
     store: Arc<dyn SubjectKeyStore>,
     read: RwLock<HashMap<OpeningId, (Kept, Instant)>>,
+    /// When a missing key was last logged, so that a crowd does not flood the log.
+    reported: Mutex<Option<Instant>>,
 }
 
 impl SubjectKeys {
     pub(super) fn new(store: Arc<dyn SubjectKeyStore>) -> Self {
-        Self { store, read: RwLock::default() }
+        Self { store, read: RwLock::default(), reported: Mutex::default() }
     }
 
     /// Who `person` is in `opening`, if its key is in memory.
@@ -127,11 +138,17 @@ impl SubjectKeys {
         }
     }
 
-    /// Who `person` is in `opening`, which makes its key if there never was one.
-    pub(super) async fn subject(&self, opening: &OpeningId, person: &Person) -> Result<Hash, NoSubject> {
+    /// Who `person` is in `opening`. Creates a missing key only if `is_unused` says that nobody
+    /// has joined under an earlier one.
+    pub(super) async fn subject(
+        &self,
+        opening: &OpeningId,
+        person: &Person,
+        is_unused: impl Future<Output = Result<bool, StoreFault>>,
+    ) -> Result<Hash, NoSubject> {
         let kept = match self.recent(opening, FRESH_FOR) {
             Some(kept) => kept,
-            None => self.ask(opening).await?,
+            None => self.ask(opening, is_unused).await?,
         };
         match kept {
             Kept::Key(key) => {
@@ -141,9 +158,31 @@ impl SubjectKeys {
         }
     }
 
-    async fn ask(&self, opening: &OpeningId) -> Result<Kept, StoreFault> {
-        match self.store.key(opening).await {
-            Ok(kept) => {
+    async fn ask(
+        &self,
+        opening: &OpeningId,
+        is_unused: impl Future<Output = Result<bool, StoreFault>>,
+    ) -> Result<Kept, NoSubject> {
+        let loading = async {
+            if let Some(kept) = self.store.find(opening).await? {
+                return Ok(Some(kept));
+            }
+            if is_unused.await? {
+                return self.store.key(opening).await.map(Some);
+            }
+            // A concurrent first join may have created it.
+            self.store.find(opening).await
+        };
+        match loading.await {
+            Ok(None) => {
+                let mut reported = self.reported.lock().unwrap_or_else(PoisonError::into_inner);
+                if reported.is_none_or(|at| at.elapsed() > FRESH_FOR) {
+                    *reported = Some(Instant::now());
+                    error!(%opening, "refusing claims: the subject key is missing; restore it with `usher log copy --state-only`");
+                }
+                Err(NoSubject::Missing)
+            }
+            Ok(Some(kept)) => {
                 self.note(opening, kept.clone());
                 Ok(kept)
             }

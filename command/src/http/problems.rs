@@ -200,6 +200,8 @@ pub(super) fn no_subject(missing: NoSubject) -> Problem {
             Problem::new(StatusCode::GONE, "subjects-destroyed", "The opening knows nobody any more")
                 .detail("what tells its visitors apart was destroyed; nobody joins with a claim any more")
         }
+        NoSubject::Missing => claims_unavailable()
+            .detail("the opening's subject key is missing; the operator must restore it from a backup"),
         NoSubject::Store(fault) => {
             tracing::error!(%fault, "claims cannot be taken now");
             claims_unavailable()

@@ -41,7 +41,7 @@ struct ReceiptAnswer {
 
 pub(super) fn keys(state: &CommandState) -> Result<&ReceiptKeys, Problem> {
     let none = || Problem::not_found("this usher gives no receipts: `receipt.keys` is not set");
-    state.receipts.as_deref().ok_or_else(none)
+    state.receipts.as_deref().filter(|keys| !keys.ring().is_empty()).ok_or_else(none)
 }
 
 /// Get a receipt of the place in line.

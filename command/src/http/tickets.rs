@@ -10,7 +10,7 @@ use usher_events::ids::{Actor, Hash, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
-use usher_opening::{Command, Refusal};
+use usher_opening::{Command, Refusal, Resource};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -19,6 +19,7 @@ use super::description::{EntryAnswer, PresenceAnswer, TicketAnswer};
 use super::heartbeats::{self, Heard};
 use super::relay::Relay;
 use super::{CommandState, Shared, answer, problems};
+use crate::claims::StoreFault;
 use crate::writer::Reply;
 
 /// The route of joining.
@@ -116,13 +117,21 @@ async fn subject_of(
     let reply = state.ask(opening, None, Actor::Visitor(ticket), without)?.await;
     match reply {
         Ok(Reply::Refused { refusal, .. }) if *refusal == Refusal::ClaimNeeded => {
-            let subject = state.claims.subject(opening, &person).await;
+            let subject =
+                state.claims.subject_checked(opening, &person, has_no_subjects(state, opening)).await;
             subject.map(Joined::As).map_err(problems::no_subject)
         }
         reply => {
             let partition = state.writers.partition_of(opening);
             answer::respond(opening, partition, reply).map(Joined::Answered)
         }
+    }
+}
+
+async fn has_no_subjects(state: &CommandState, opening: &OpeningId) -> Result<bool, StoreFault> {
+    match state.writers.ask(opening, Command::AskSubjects).await {
+        Reply::Done { resource, .. } => Ok(*resource == Resource::Subjects { count: 0 }),
+        _ => Err(StoreFault("cannot create a key while the opening's writer is unavailable".to_owned())),
     }
 }
 

@@ -184,7 +184,7 @@ impl<T> Partition<T> {
         self.due.set(opening, due);
         self.outbox.push(Record { key, value, headers });
         let sent_at = self.now;
-        self.in_flight.push_back(InFlight { fact: Some((of, fact)), seq, chain, sent_at });
+        self.in_flight.push_back(InFlight { fact: Some((of, fact)), keys: None, seq, chain, sent_at });
         if beacon_is_awaited || beacon_is_past {
             self.note_beacon(opening);
         }

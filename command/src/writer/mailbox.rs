@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot, watch};
-use usher_events::event::Beacon;
+use usher_events::event::{Beacon, KeyChange, KeysChanged};
 use usher_events::ids::{CommandId, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
@@ -15,6 +15,7 @@ use usher_trace::{Place, Step};
 
 use super::config::WriterConfig;
 use super::inbox::Sender;
+use super::keys::LoggedKeys;
 use super::replies::Submitted;
 use super::threads::Input;
 use crate::presence::{Here, Presence};
@@ -108,6 +109,7 @@ struct Shared {
     patience: Duration,
     lanes: Vec<Lane>,
     presence: Arc<Presence>,
+    keys: watch::Sender<Option<LoggedKeys>>,
 }
 
 /// One partition's mailbox.
@@ -138,7 +140,15 @@ impl Writers {
         };
         let lanes = inboxes.into_iter().map(lane).collect();
         let (partitions, patience) = (config.partitions, config.patience);
-        Self { shared: Arc::new(Shared { partitions, patience, lanes, presence }) }
+        Self {
+            shared: Arc::new(Shared {
+                partitions,
+                patience,
+                lanes,
+                presence,
+                keys: watch::Sender::default(),
+            }),
+        }
     }
 
     /// The partition of `opening`.
@@ -208,6 +218,23 @@ impl Writers {
     pub(super) fn set_beacons(&self, partition: PartitionId, awaited: Vec<(OpeningId, Beacon)>) {
         if let Some(lane) = self.lane(partition) {
             lane.beacons.send_replace(awaited);
+        }
+    }
+
+    /// The key changes in the log; `None` until it has been read.
+    pub fn logged_keys(&self) -> watch::Receiver<Option<LoggedKeys>> {
+        self.shared.keys.subscribe()
+    }
+
+    pub(super) fn update_keys(&self, update: impl FnOnce(&mut Option<LoggedKeys>) -> bool) {
+        self.shared.keys.send_if_modified(update);
+    }
+
+    /// Appends key changes if this instance owns their partition. Success shows in
+    /// [`Writers::logged_keys`].
+    pub fn record_keys(&self, changes: Vec<KeyChange>) {
+        if let Some(lane) = self.lane(KeysChanged::PARTITION) {
+            drop(lane.inbox.send(Input::RecordKeys(changes)));
         }
     }
 

@@ -13,6 +13,7 @@ mod follow;
 mod halls;
 mod hashing;
 mod inbox;
+mod keys;
 mod mailbox;
 mod notices;
 mod ownership;
@@ -28,6 +29,7 @@ mod threads;
 
 pub use config::{Place, WriterConfig, WriterRules};
 pub use hashing::{HashOrder, HashesFor};
+pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Reply, Writers};
 pub use partition::{Output, Partition};
 pub use replies::Submitted;

@@ -57,6 +57,8 @@ pub enum Output<T> {
 pub(super) struct InFlight {
     /// The opening and its fact; none for a sign of life.
     pub(super) fact: Option<(OpeningId, Fact)>,
+    /// The event and the actor of a record about keys.
+    pub(super) keys: Option<Box<(Event, Box<str>)>>,
     pub(super) seq: u64,
     pub(super) chain: Hash,
     pub(super) sent_at: Timestamp,
@@ -395,6 +397,7 @@ impl<T> Partition<T> {
                 self.outbox.push(record);
                 self.in_flight.push_back(InFlight {
                     fact: None,
+                    keys: None,
                     seq: 0,
                     chain: Hash::default(),
                     sent_at: self.now,
@@ -412,7 +415,9 @@ impl<T> Partition<T> {
         let Some(epoch) = epoch.filter(|_| self.confirmed.cursor.n < through) else { return };
         let mut changes: Vec<Change> = Vec::new();
         while self.confirmed.cursor.n < through {
-            let Some(InFlight { fact, seq, chain, sent_at }) = self.in_flight.pop_front() else { break };
+            let Some(InFlight { fact, keys, seq, chain, sent_at }) = self.in_flight.pop_front() else {
+                break;
+            };
             self.owned_at = sent_at;
             let at = fact.as_ref().map_or(sent_at, |(_, fact)| fact.event.at());
             for opening in self.confirmed.archive(at) {
@@ -431,6 +436,9 @@ impl<T> Partition<T> {
                         return self.start_over();
                     }
                 }
+            }
+            if let Some((event, actor)) = keys.as_deref() {
+                self.confirmed.keys.apply(event, actor);
             }
             self.confirmed.cursor.n += 1;
         }

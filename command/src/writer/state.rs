@@ -12,6 +12,7 @@ use usher_log::tenure::{Cursor, Stamp, Verdict};
 use usher_opening::{Fact, Misfit, Numbering, Opening};
 
 use super::halls::Halls;
+use super::keys::LoggedKeys;
 use super::resting::Resting;
 
 const DAY_MS: i64 = 24 * 3_600 * 1_000;
@@ -138,6 +139,9 @@ pub struct PartitionState {
     pub(super) taken_over_at: Timestamp,
     /// Void records met so far.
     pub voids: u64,
+    /// The key changes, in the partition that holds them.
+    #[serde(default)]
+    pub keys: LoggedKeys,
     /// What its openings have in common.
     #[serde(skip)]
     pub(super) halls: Halls,
@@ -196,7 +200,7 @@ impl PartitionState {
                 self.happened(&key, &fact, headers.seq, headers.chain)
                     .map_err(|misfit| Unfoldable::Misfit { offset, opening: key, misfit })?;
             }
-            (_, None) => {}
+            (event, None) => self.keys.apply(event, &record.headers.actor),
         }
         Ok(verdict)
     }

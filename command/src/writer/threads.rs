@@ -8,6 +8,7 @@ use std::time::Duration;
 use tokio::sync::OwnedSemaphorePermit;
 use tracing::error;
 use usher_events::background::in_turn;
+use usher_events::event::{KeyChange, KeysChanged};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
@@ -63,6 +64,7 @@ pub(super) enum Input {
         opening: OpeningId,
         command: Box<Command>,
     },
+    RecordKeys(Vec<KeyChange>),
     Stop,
 }
 
@@ -222,6 +224,9 @@ impl WriterThread {
                     partition.tick(now, rand::random());
                 }
                 partition.rest(now);
+                if partition.id == KeysChanged::PARTITION {
+                    self.writers.update_keys(|published| partition.publish_keys(published));
+                }
                 if let Some(keeping) = self.keeping.as_mut().filter(|_| partition.caught_up()) {
                     keeping.look(partition.id, partition.state());
                 }
@@ -311,6 +316,11 @@ impl WriterThread {
                 if let Some(partition) = self.partition(id) {
                     partition.hashed(purpose, &opening, *command, now, rand::random());
                     self.tell_folded(id);
+                }
+            }
+            Input::RecordKeys(changes) => {
+                if let Some(partition) = self.partition(KeysChanged::PARTITION) {
+                    partition.record_keys(changes, now);
                 }
             }
             Input::Stop => self.stopping = true,

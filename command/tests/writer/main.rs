@@ -9,6 +9,7 @@ mod asks;
 mod bench;
 mod counting;
 mod formats;
+mod keys;
 mod misfits;
 mod moving;
 mod resting;

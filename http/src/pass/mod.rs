@@ -78,6 +78,11 @@ impl PassKeys {
         self.keys.replace(&keys.keys);
     }
 
+    /// The underlying key ring.
+    pub fn ring(&self) -> &KeyRing {
+        &self.keys
+    }
+
     /// The public keys, as a JSON Web Key Set (RFC 7517).
     pub fn published(&self) -> Bytes {
         self.keys.published()

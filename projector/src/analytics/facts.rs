@@ -220,6 +220,7 @@ impl Facts {
             | Event::CheckedIn(_)
             | Event::HouseSeatsReleased(_)
             | Event::WriterClaimed(_)
+            | Event::KeysChanged(_)
             | Event::WriterAlive(_) => {}
         }
     }

@@ -159,6 +159,7 @@ impl Change {
             | Event::PaymentStarted(_)
             | Event::PaymentEnded(_)
             | Event::WriterClaimed(_)
+            | Event::KeysChanged(_)
             | Event::WriterAlive(_) => {}
         }
         changes.extend(Refund::of(&located.event).map(Self::Refund));

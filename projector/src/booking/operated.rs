@@ -106,6 +106,7 @@ fn detail(event: &Event) -> String {
         | Event::BookingConfirmed(_)
         | Event::RefundDue(_)
         | Event::WriterClaimed(_)
+        | Event::KeysChanged(_)
         | Event::WriterAlive(_) => String::new(),
     }
 }

@@ -233,6 +233,7 @@ impl QueueStep {
             | Event::HallChanged(_)
             | Event::HouseSeatsReleased(_)
             | Event::WriterClaimed(_)
+            | Event::KeysChanged(_)
             | Event::WriterAlive(_) => None,
         }
     }

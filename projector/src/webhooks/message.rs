@@ -239,6 +239,7 @@ fn settled(event: &Event) -> Option<(Kind, String, Value)> {
         | Event::HoldReleased(_)
         | Event::HoldsExpired(_)
         | Event::WriterClaimed(_)
+        | Event::KeysChanged(_)
         | Event::WriterAlive(_) => None,
     }
 }

@@ -158,7 +158,7 @@ fn the_history_with_every_event_has_every_event() {
             _ => None,
         })
         .collect();
-    let of_writers = ["WriterClaimed", "WriterAlive"];
+    let of_writers = ["WriterClaimed", "WriterAlive", "KeysChanged"];
     let missing: Vec<&str> = Event::TYPES.iter().map(|(kind, _)| *kind).collect();
     let missing: Vec<&str> =
         missing.into_iter().filter(|kind| !named.contains(kind) && !of_writers.contains(kind)).collect();

@@ -1,0 +1,56 @@
+//! Changes to a deployment's keys. They belong to no opening and contain no secret.
+
+use serde::{Deserialize, Serialize};
+
+use crate::ids::Hash;
+use crate::time::Timestamp;
+
+/// Key changes that the log did not have yet.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeysChanged {
+    /// When they were recorded.
+    pub at: Timestamp,
+    /// Their order has no meaning: a revocation or removal always wins.
+    pub changes: Vec<KeyChange>,
+}
+
+impl KeysChanged {
+    /// The partition that holds these events.
+    pub const PARTITION: u32 = 0;
+}
+
+/// One change to one key.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeyChange {
+    /// When the change was made.
+    pub at: Timestamp,
+    /// The name of the API key or the subcommand that made it.
+    pub by: String,
+    /// What changed. Changes with equal actions are duplicates.
+    pub action: KeyAction,
+}
+
+/// What happened to a key. `public_key` is an Ed25519 key in base64url, the `x` of a JWK.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[allow(missing_docs, reason = "fields are named as in the settings")]
+pub enum KeyAction {
+    /// An API key was revoked. `name` is empty if an earlier release revoked it.
+    Revoked { name: String, sha256: Hash },
+    /// A signing key no longer verifies anything.
+    Removed { id: String, public_key: String },
+    /// An API key was created.
+    Created { name: String, role: String, sha256: Hash, prefixes: Vec<String> },
+    /// A signing key came into use.
+    Published { signs: Signs, id: String, public_key: String },
+}
+
+/// What a signing key signs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Signs {
+    /// Passes.
+    Passes,
+    /// Receipts, door codes and checkpoints.
+    Receipts,
+}
