@@ -2,6 +2,7 @@
 
 mod check;
 mod checkpoints;
+mod keys;
 mod reading;
 mod receipt;
 mod report;
@@ -57,6 +58,8 @@ pub(crate) enum AuditAct {
     Why(why::Options),
     /// Plays an opening again under other rules, with the same visitors.
     WhatIf(what_if::Options),
+    /// List who created, revoked or removed which key, and when.
+    Keys(keys::Options),
 }
 
 /// Which log.
@@ -119,6 +122,7 @@ pub(crate) async fn run(config: Config, act: AuditAct) -> ExitCode {
         AuditAct::Report(options) => report::run(&config, options).await,
         AuditAct::Watch(options) => watch::run(&config, options).await,
         AuditAct::Receipt(options) => receipt::run(&config, options).await,
+        AuditAct::Keys(options) => keys::run(&config, options).await,
         AuditAct::Why(options) => why::run(&config, options).await,
         AuditAct::WhatIf(options) => what_if::run(&config, options).await,
     })

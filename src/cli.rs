@@ -11,6 +11,7 @@ use usher_projector::analytics::ANALYST;
 
 use crate::audit::{self, AuditAct};
 use crate::config::Config;
+use crate::keys::{self, SigningKeysAct};
 use crate::log_copy::{self, LogAct};
 use crate::plan::PlanCommand;
 use crate::roles::capabilities::{self, Service};
@@ -93,6 +94,11 @@ enum Role {
     Subjects {
         #[command(subcommand)]
         act: SubjectsAct,
+    },
+    /// List or remove the former signing keys that still verify QR codes, receipts and passes.
+    SigningKeys {
+        #[command(subcommand)]
+        act: SigningKeysAct,
     },
     /// Prints the commented default settings.
     Settings,
@@ -258,6 +264,7 @@ async fn run_role(role: Role, config: Config) -> Result<(), roles::RoleError> {
         Role::Query => roles::query::run(config, shutdown).await,
         Role::Log { act } => log_copy::act(config, act, shutdown.stop).await,
         Role::Subjects { act } => roles::subjects::act(config, act).await,
+        Role::SigningKeys { act } => keys::signing_keys(config, act).await,
         Role::Migrate { repair, analyst } => roles::migrate::run(config, repair, analyst).await,
         Role::Rehearse(_)
         | Role::Audit { .. }

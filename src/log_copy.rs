@@ -1,216 +1,229 @@
-//! `usher log copy`: the backup of a log, its restore, and its way to other servers.
+//! `usher log copy`: backup, restore, and moving a log to other servers.
 
-mod beside;
+mod error;
+mod file;
+mod plan;
+mod side;
+mod state;
+mod summary;
 
 use std::fs;
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use rustix::fs::Mode;
 use tokio_util::sync::CancellationToken;
-use tracing::{info, warn};
-use usher_log::Partition;
-use usher_log::copy::{Copier, CopyError, Summary, Target};
-use usher_log::embedded::{BESIDE, EmbeddedLog, FramesError, Stretch};
-use usher_log::kafka::ensure_topics;
-use usher_log::record::Offset;
+use tracing::info;
+use usher_log::copy::{Copier, Target};
+use usher_log::embedded::EmbeddedLog;
+use usher_log::partition::partition_of;
 
-use self::beside::{Beside, BesideError};
-use crate::cli;
+use self::error::Error;
+use self::plan::Plan;
+use self::side::Side;
+use self::state::State;
 use crate::config::Config;
-use crate::logs::{Cluster, Origin, Place, Reading, failed};
+use crate::inventory::Kind;
+use crate::keys::Register;
+use crate::logs::{Origin, Place, Reading, failed};
 use crate::roles::RoleError;
 
-/// A copy that is followed is brought up to date so often.
-const EVERY: Duration = Duration::from_secs(1);
+const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
 
 /// What is done with logs.
 #[derive(Debug, Subcommand)]
 pub(crate) enum LogAct {
-    /// Copies a whole log: every record at its position, keys, and what waits for
-    /// webhooks. Also while it is written to. The same command again copies the rest.
+    /// Back up, restore or move a log with its keys and undelivered webhooks, and verify the
+    /// copy. The source may be in use. Running it again copies what is new.
     ///
     /// PLACE is `serve`'s data directory; a file whose name ends in `.usher`;
-    /// `kafka`, as configured; or `kafka:FILE`, as the settings in FILE say.
+    /// `kafka`, as configured; or `kafka:FILE`, with the settings in FILE.
     Copy(CopyOptions),
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct CopyOptions {
-    /// Where the log is. Nothing is changed there.
+    /// The source. It is not changed.
     #[arg(long, value_name = "PLACE")]
     from: Place,
-    /// Where the copy is, or will be. No other usher may write there.
+    /// The destination: empty, or an earlier copy of the same log. Nothing else may write there.
     #[arg(long, value_name = "PLACE")]
     to: Place,
-    /// Write only what this earlier copy has not, to a file of its own.
+    /// Write an incremental backup: only what this earlier copy lacks.
     #[arg(long, value_name = "PLACE", conflicts_with = "follow")]
     since: Option<Place>,
-    /// Go on copying until told to stop.
+    /// Keep copying until stopped.
     #[arg(long)]
     follow: bool,
-    /// A plain copy of a file that was written meanwhile may be torn: take what
-    /// stands before the tear, and say what is behind it.
+    /// Accept a truncated or damaged source: copy what precedes the damage, and report the rest.
     #[arg(long)]
     up_to_tear: bool,
-}
-
-/// What is made from now on is this account's alone: there are keys in it.
-fn keep_private() {
-    rustix::process::umask(Mode::from_raw_mode(0o077));
-}
-
-/// Where a copy goes.
-enum Destination {
-    Cluster(Cluster),
-    File(Arc<EmbeddedLog>, Option<PathBuf>),
-}
-
-impl Destination {
-    async fn of(config: &Config, place: &Place, partitions: u32) -> Result<Self, RoleError> {
-        let open = |file: &Path| {
-            let log = EmbeddedLog::open_part(file, partitions);
-            log.map(Arc::new).map_err(|error| RoleError::Log(error, "nothing in it was changed"))
-        };
-        Ok(match place {
-            Place::Kafka(file) => {
-                let cluster = Cluster::of(config, file.as_deref())?;
-                if cluster.kafka.partitions != partitions {
-                    let has = cluster.kafka.partitions;
-                    return Err(RoleError::Setting(format!(
-                        "log.partitions: the log has {partitions}, and so must its copy; it is {has}"
-                    )));
-                }
-                ensure_topics(&cluster.kafka).await.map_err(failed)?;
-                Self::Cluster(cluster)
-            }
-            Place::Directory(dir) => {
-                keep_private();
-                fs::create_dir_all(dir)
-                    .map_err(|error| RoleError::Other(format!("{}: {error}", dir.display())))?;
-                Self::File(open(&dir.join("log.usher"))?, Some(dir.clone()))
-            }
-            Place::File(file) => {
-                keep_private();
-                Self::File(open(file)?, None)
-            }
-        })
-    }
-
-    fn target(&self) -> Result<Target, RoleError> {
-        Ok(match self {
-            Self::Cluster(cluster) => Target::Log(cluster.log()?),
-            Self::File(log, _) => Target::File(Arc::clone(log)),
-        })
-    }
-
-    async fn write(&self, beside: &Beside, copier: &Copier, partitions: u32) -> Result<(), BesideError> {
-        match self {
-            Self::File(log, None) => beside.write_to(log),
-            Self::File(_, Some(dir)) => beside.write_into(dir).await,
-            Self::Cluster(Cluster { pool: Some(pool), .. }) => {
-                beside.write_into_database(pool, copier.openings(), partitions).await
-            }
-            Self::Cluster(Cluster { pool: None, .. }) => {
-                if beside.needs_database() {
-                    warn!("no postgres.url for the copy: keys of claims and webhooks that wait are left out");
-                }
-                Ok(())
-            }
-        }
-    }
+    /// Restore only lost keys and a lost webhook outbox, to a deployment that still has its log.
+    #[arg(long, conflicts_with_all = ["since", "follow"])]
+    state_only: bool,
 }
 
 /// Does what is asked for.
 pub(crate) async fn act(config: Config, act: LogAct, stop: CancellationToken) -> Result<(), RoleError> {
     let LogAct::Copy(options) = act;
-    if options.since.is_some() && !matches!(options.to, Place::File(_)) {
-        return Err(failed(
-            "--since writes a part of a log: `--to` must be a file whose name ends in `.usher`",
-        ));
+    let interrupted = || failed("interrupted: the copy is incomplete; run the same command again");
+    let copied = stop.run_until_cancelled(Copying::start(&config, &options)).await;
+    let mut copying = copied.ok_or_else(interrupted)?.map_err(failed)?;
+    summary::print_position(&copying.copier, &copying.plan);
+    summary::print_contents(&copying.plan);
+    summary::warn_of_gaps(&copying.plan);
+    if options.follow {
+        info!("the copy is up to date, and is kept so");
+        copying.follow(&stop).await.map_err(failed)?;
+        summary::print_position(&copying.copier, &copying.plan);
     }
-    let from = Origin::of(&config, &options.from)?;
-    let partitions = from.partitions(&config)?;
-    let since = match &options.since {
-        Some(place) => Origin::of(&config, place)?.ends(partitions).await?,
-        None => vec![0; partitions as usize],
-    };
-    let to = Destination::of(&config, &options.to, partitions).await?;
-    let mut copier = Copier::new(to.target()?, &since).await.map_err(failed)?;
-    let mut source = Reading::of(&from, (0..).zip(copier.from()))?;
-    let mut written = None;
-    loop {
-        let mut beside = Beside::default();
-        match &from {
-            Origin::File(_, Some(dir)) => beside.read_webhooks(dir).map_err(failed)?,
-            Origin::Cluster(Cluster { pool: Some(pool), .. }) => {
-                beside.read_webhooks_of(pool, partitions).await.map_err(failed)?;
-            }
-            _ => {}
+    copying.finish().map_err(failed)
+}
+
+/// The key register that is stored with the log at `place`.
+pub(crate) async fn stored_register(config: &Config, place: &Place) -> Result<Register, Error> {
+    let (mut side, mut state) = (Side::new(config, place)?, State::default());
+    if side.home().is_none() {
+        side.inspect(true)?;
+    }
+    side.read_state(&mut state, |kind| kind == Kind::KeyRegister).await?;
+    Ok(state.register)
+}
+
+struct Copying {
+    plan: Plan,
+    target: Target,
+    copier: Copier,
+}
+
+impl Copying {
+    /// Copies what the source has now, and verifies it.
+    async fn start(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
+        if options.since.is_some() && !matches!(options.to, Place::File(_)) {
+            return Err(Error::SinceNeedsFile);
         }
-        let copied = copier.copy(source.source()).await;
-        let torn = match copied {
-            Ok(_) => None,
-            Err(CopyError::Frames(FramesError::Torn { at, later })) if options.up_to_tear => {
-                Some((at, source.behind(later)?))
+        if options.from == options.to {
+            return Err(Error::SamePlace);
+        }
+        let mut plan = Plan::new(config, options).await?;
+        // Copies contain keys.
+        rustix::process::umask(Mode::from_raw_mode(0o077));
+        // A new file gets its name once it is verified, so that nobody mistakes a part for the whole.
+        let (is_new, partitions, mut rename) = (plan.to.is_new(), plan.manifest.partitions, None);
+        let target = match &mut plan.to.origin {
+            Origin::Cluster(cluster) => Target::Log(cluster.log()?),
+            Origin::File(path, _) => {
+                let name = std::path::absolute(&path).map_err(Error::io(path))?;
+                let dir = name.with_file_name("");
+                fs::create_dir_all(&dir).map_err(Error::io(&dir))?;
+                if is_new {
+                    path.add_extension("partial");
+                    discard_leftover(path).map_err(Error::io(path))?;
+                    rename = Some((name, dir));
+                }
+                Target::File(Arc::new(EmbeddedLog::open_part(path, partitions)?))
             }
-            Err(error @ CopyError::Frames(FramesError::Torn { .. })) => {
-                return Err(failed(format!("{error}; --up-to-tear takes what is before it")));
-            }
-            Err(error) => return Err(failed(error)),
         };
-        match (&from, &source) {
-            (Origin::File(_, Some(dir)), _) => beside.read_keys(dir).await.map_err(failed)?,
-            (Origin::Cluster(Cluster { pool: Some(pool), .. }), _) => {
-                beside.read_keys_of(pool).await.map_err(failed)?;
+        let since: Vec<_> = (0..partitions).map(|partition| plan.before.end(partition)).collect();
+        let mut copier = Copier::new(target.clone(), &since).await?;
+        if !options.state_only {
+            copier.copy(&mut plan.from.up_to(&plan.before, &plan.ends)?).await?;
+            verify(&plan).await?;
+        }
+        let mut copying = Self { plan, target, copier };
+        copying.write_state().await?;
+        if let (Origin::File(path, _), Some((name, dir))) = (&mut copying.plan.to.origin, rename) {
+            fs::rename(&path, &name)
+                .and_then(|()| fs::File::open(dir)?.sync_all())
+                .map_err(Error::io(&name))?;
+            *path = name;
+        }
+        Ok(copying)
+    }
+
+    async fn write_state(&self) -> Result<(), Error> {
+        let Self { plan, target, copier } = self;
+        let partition = |opening: &_| partition_of(opening, plan.manifest.partitions);
+        let mut state = State { manifest: Some(plan.manifest.clone()), ..plan.state.clone() };
+        if let Some(outbox) = &mut state.webhooks {
+            outbox.follow(partition, |partition, offset| copier.moved(partition, offset));
+        }
+        match (plan.to.home(), target) {
+            (Some(home), _) => {
+                state.webhooks.take_if(|_| !plan.restores_outbox);
+                let known = &plan.expected.heads;
+                let openings = known.keys().chain(copier.openings().filter(|new| !known.contains_key(new)));
+                let openings: Vec<_> =
+                    openings.map(|opening| (opening.clone(), partition(opening))).collect();
+                state.write(home, &openings).await
             }
-            (_, Reading::File(source)) => beside = Beside::of_records(&source.beside).map_err(failed)?,
-            _ => {}
+            (None, Target::File(log)) => file::append_trailer(log, &state),
+            (None, Target::Log(_)) => Ok(()),
         }
-        beside.follow(&copier, partitions);
-        if written.as_ref() != Some(&beside) {
-            to.write(&beside, &copier, partitions).await.map_err(failed)?;
-        }
-        if !options.follow {
-            if matches!(to, Destination::Cluster(_)) && beside.has_draw_key() {
-                warn!(
-                    "openings that wait for their draw need the key in `draw.key`: give it to `command` in \
-                     draw.keys, with the id `local`"
-                );
+    }
+
+    async fn follow(&mut self, stop: &CancellationToken) -> Result<(), Error> {
+        let mut reading = Reading::of(&self.plan.from.origin, self.plan.ends.clone())?;
+        loop {
+            // One more round after the signal picks up the last second.
+            let is_last = stop.run_until_cancelled(tokio::time::sleep(FOLLOW_INTERVAL)).await.is_none();
+            let (from, mut state) = (&self.plan.from, State::default());
+            from.read_state(&mut state, |kind| kind == Kind::Outbox).await?;
+            self.copier.copy(reading.source()).await?;
+            from.read_state(&mut state, |kind| kind != Kind::Outbox).await?;
+            if let Reading::File(source) = &reading
+                && let Some(trailer) = source.beside.last().filter(|_| from.home().is_none())
+            {
+                let unreadable = |cause: serde_json::Error| Error::State {
+                    location: from.place.to_string(),
+                    cause: cause.into(),
+                };
+                state = serde_json::from_slice(&trailer.record.value).map_err(unreadable)?;
             }
-            tell(&copier, copier.summary(), torn.as_ref());
-            return Ok(());
+            self.plan.restores_outbox |=
+                self.plan.state.webhooks.is_none() && !from.shares_database(&self.plan.to);
+            state.merge(&self.plan.state)?;
+            if is_last || !state.is_same(&self.plan.state) {
+                self.plan.state = state;
+                self.write_state().await?;
+            }
+            if is_last {
+                return Ok(());
+            }
         }
-        if written.is_none() {
-            info!(records = copier.summary().records, "the copy is up to date, and is kept so");
-        }
-        written = Some(beside);
-        if stop.run_until_cancelled(tokio::time::sleep(EVERY)).await.is_none() {
-            tell(&copier, copier.summary(), None);
-            return Ok(());
+    }
+
+    /// Cuts off a backup's preallocated space, so that losing any byte of it shows.
+    fn finish(self) -> Result<(), Error> {
+        match (&self.plan.to.origin, &self.target) {
+            (Origin::File(path, None), Target::File(log)) => log.trim().map_err(Error::io(path)),
+            _ => Ok(()),
         }
     }
 }
 
-/// Says what was copied, and what of a torn file was not.
-fn tell(copier: &Copier, summary: Summary, torn: Option<&(u64, Vec<Stretch>)>) {
-    let positions: Vec<String> = (0..)
-        .zip(copier.ends())
-        .filter(|(_, end)| *end > 0)
-        .map(|(partition, end): (Partition, Offset)| format!("{partition}.{end}"))
-        .collect();
-    let newest =
-        summary.newest.map(|at| format!(", the last one of {}", at.to_rfc3339())).unwrap_or_default();
-    let mut said = format!("copied {} records{newest}, and found them the same\n", summary.records);
-    said += &format!("the copy ends at {}\n", positions.join(","));
-    if let Some((at, behind)) = torn {
-        said += &format!("the file is torn at byte {at}; behind it stand, and were left out:\n");
-        for Stretch { partition, first, count } in behind.iter().filter(|part| part.partition != BESIDE) {
-            let last = first + u64::from(*count) - 1;
-            said += &format!("  partition {partition}: records {first} to {last}\n");
+/// Empties what an interrupted copy left, unless that copy is still running.
+fn discard_leftover(path: &std::path::Path) -> std::io::Result<()> {
+    let file = fs::File::options().append(true).create(true).open(path)?;
+    file.try_lock().map_err(|_| std::io::Error::other("another copy is writing it"))?;
+    file.set_len(0)
+}
+
+/// Reads the destination afresh, and compares it with what the source was counted to have.
+async fn verify(Plan { to, before, expected, .. }: &Plan) -> Result<(), Error> {
+    let mut actual = before.clone();
+    actual.read(to.reading(before)?.source()).await?;
+    let differing = expected
+        .heads
+        .keys()
+        .chain(actual.heads.keys())
+        .find(|id| actual.heads.get(id) != expected.heads.get(id));
+    match differing {
+        Some(opening) => Err(Error::Unverified(format!("opening `{opening}`"))),
+        None if actual.tips != expected.tips => {
+            Err(Error::Unverified("the last record of a partition".to_owned()))
         }
+        None => Ok(()),
     }
-    cli::say(&said);
 }

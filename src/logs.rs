@@ -1,5 +1,6 @@
 //! Where logs are, and how each is read: `serve`'s directory, a file, or Kafka.
 
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -7,10 +8,10 @@ use std::str::FromStr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use secrecy::ExposeSecret;
+use secrecy::{ExposeSecret, SecretString};
 use usher_events::event::Event;
 use usher_log::copy::{FileSource, LogSource, Source};
-use usher_log::embedded::{Frames, Stretch};
+use usher_log::embedded::Frames;
 use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::record::Offset;
 use usher_log::{Log, Partition};
@@ -64,6 +65,7 @@ pub(crate) fn failed(error: impl std::fmt::Display) -> RoleError {
 pub(crate) struct Cluster {
     pub(crate) kafka: KafkaConfig,
     pub(crate) pool: Option<Database>,
+    database_url: SecretString,
 }
 
 impl Cluster {
@@ -74,7 +76,20 @@ impl Cluster {
         let kafka = KafkaConfig { message_timeout: PATIENCE, ..servers::kafka(config)? };
         let has_database = !config.postgres.url.expose_secret().is_empty();
         let pool = has_database.then(|| servers::postgres(config)).transpose()?;
-        Ok(Self { kafka, pool })
+        Ok(Self { kafka, pool, database_url: config.postgres.url.clone() })
+    }
+
+    pub(crate) fn shares_database(&self, other: &Self) -> bool {
+        self.database_url.expose_secret() == other.database_url.expose_secret()
+    }
+
+    /// Where each partition ends.
+    pub(crate) async fn ends(&self) -> Result<BTreeMap<Partition, Offset>, RoleError> {
+        let (log, mut ends) = (self.log()?, BTreeMap::new());
+        for partition in 0..self.kafka.partitions {
+            ends.insert(partition, log.end(partition).await.map_err(failed)?);
+        }
+        Ok(ends)
     }
 
     pub(crate) fn log(&self) -> Result<Arc<KafkaLog>, RoleError> {
@@ -93,7 +108,7 @@ impl Origin {
     pub(crate) fn of(config: &Config, place: &Place) -> Result<Self, RoleError> {
         Ok(match place {
             Place::Kafka(file) => Self::Cluster(Cluster::of(config, file.as_deref())?),
-            Place::Directory(dir) => Self::File(dir.join("log.usher"), Some(dir.clone())),
+            Place::Directory(dir) => Self::File(dir.join(crate::inventory::LOG), Some(dir.clone())),
             Place::File(file) => Self::File(file.clone(), None),
         })
     }
@@ -108,32 +123,13 @@ impl Origin {
             let event = appended.records.first().and_then(|stored| stored.record.event().ok());
             return match event.as_deref() {
                 Some(Event::WriterClaimed(takeover)) => Ok(takeover.partitions),
-                _ => Err(RoleError::Other(format!("{}: its beginning is missing", file.display()))),
+                _ => Err(RoleError::Other(format!(
+                    "{}: its beginning is missing; if it is an incremental backup, restore it on top of the full one first",
+                    file.display()
+                ))),
             };
         }
         Ok(config.log.partitions)
-    }
-
-    /// Where each partition ends.
-    pub(crate) async fn ends(&self, partitions: u32) -> Result<Vec<Offset>, RoleError> {
-        let mut ends = vec![0; partitions as usize];
-        match self {
-            Self::Cluster(cluster) => {
-                let log = cluster.log()?;
-                for (partition, end) in (0..).zip(&mut ends) {
-                    *end = log.end(partition).await.map_err(failed)?;
-                }
-            }
-            Self::File(file, _) => {
-                let mut frames = open(file)?;
-                while let Some(appended) = frames.next_append().map_err(failed)? {
-                    if let Some(end) = ends.get_mut(appended.partition as usize) {
-                        *end = appended.records.last().map_or(*end, |last| last.offset + 1);
-                    }
-                }
-            }
-        }
-        Ok(ends)
     }
 }
 
@@ -162,13 +158,6 @@ impl Reading {
         match self {
             Self::File(source) => source,
             Self::Log(source) => source,
-        }
-    }
-
-    pub(crate) fn behind(&mut self, later: u64) -> Result<Vec<Stretch>, RoleError> {
-        match self {
-            Self::File(source) => source.behind(later).map_err(failed),
-            Self::Log(_) => Ok(Vec::new()),
         }
     }
 }

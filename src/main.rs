@@ -9,6 +9,8 @@ mod cli;
 mod config;
 mod cores;
 mod export;
+mod inventory;
+mod keys;
 mod log_copy;
 mod logging;
 mod logs;

@@ -1,5 +1,7 @@
 //! Text as people and their programs save it.
 
+use std::io::{self, Write};
+use std::os::unix::fs::{MetadataExt, fchown};
 use std::path::Path;
 
 /// What is said of text in an encoding that has no mark.
@@ -32,6 +34,21 @@ pub(crate) fn decode(bytes: Vec<u8>) -> Result<String, &'static str> {
             .map(|text| text.trim_start_matches('\u{feff}').to_owned())
             .map_err(|_| NO_UTF_8),
     }
+}
+
+/// Writes the file `name` in `dir` atomically and durably. A new file is private; an existing one
+/// keeps its owner and permissions, which may let another account take backups.
+pub(crate) fn replace(dir: &Path, name: &str, text: &str) -> io::Result<()> {
+    let (mut new, path) = (tempfile::NamedTempFile::new_in(dir)?, dir.join(name));
+    if let Ok(old) = path.metadata()
+        && fchown(new.as_file(), Some(old.uid()), Some(old.gid())).is_ok()
+    {
+        new.as_file().set_permissions(old.permissions())?;
+    }
+    new.write_all(text.as_bytes())?;
+    new.as_file().sync_all()?;
+    new.persist(path)?;
+    std::fs::File::open(dir)?.sync_all()
 }
 
 #[cfg(test)]

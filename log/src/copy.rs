@@ -37,8 +37,8 @@ pub enum CopyError {
     Append(#[from] AppendError),
     /// There is something else where the copy is to go on.
     #[error(
-        "record {offset} of partition {partition} is another one in the copy: it is of another log, or \
-         somebody wrote to it since; take an empty place"
+        "record {offset} of partition {partition} differs between the source and the existing copy: they are \
+         different logs, or usher has run on the copy. Use a new file, an empty directory or a new topic"
     )]
     Another {
         /// In which partition.
@@ -48,7 +48,7 @@ pub enum CopyError {
     },
     /// What is read begins behind the end of the copy.
     #[error(
-        "records {from} to {to} of partition {partition} are missing between the two: copy first what has them"
+        "records {from} to {to} of partition {partition} are missing: the source continues an earlier backup. Restore the full backup, then every incremental one, oldest first"
     )]
     Missing {
         /// In which partition.
@@ -126,6 +126,8 @@ impl Source for FileSource {
 pub struct LogSource {
     log: Arc<dyn Log>,
     readers: Vec<Reading>,
+    /// Whether the ends were fetched, and reaching them has not been reported yet.
+    is_in_round: bool,
 }
 
 struct Reading {
@@ -145,27 +147,26 @@ impl LogSource {
             reader: log.read(partition, next),
         };
         let readers = from.into_iter().map(reading).collect();
-        Self { log, readers }
+        Self { log, readers, is_in_round: false }
     }
 }
 
 #[async_trait]
 impl Source for LogSource {
     async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
-        for renewed in [false, true] {
+        // Fixed ends for each round: a busy partition neither starves the others nor keeps the
+        // reader from ever finishing.
+        if !self.is_in_round {
             for reading in &mut self.readers {
-                let partition = reading.partition;
-                if renewed {
-                    reading.end = self.log.end(partition).await?;
-                }
-                if reading.next < reading.end {
-                    let records = reading.reader.next().await?;
-                    reading.next = records.last().map_or(reading.end, |last| last.offset + 1);
-                    return Ok(Some(Appended { partition, records }));
-                }
+                reading.end = self.log.end(reading.partition).await?;
             }
         }
-        Ok(None)
+        let unread = self.readers.iter_mut().find(|reading| reading.next < reading.end);
+        self.is_in_round = unread.is_some();
+        let Some(reading) = unread else { return Ok(None) };
+        let records = reading.reader.next().await?;
+        reading.next = records.last().map_or(reading.end, |last| last.offset + 1);
+        Ok(Some(Appended { partition: reading.partition, records }))
     }
 
     fn has_gaps(&self) -> bool {
@@ -362,6 +363,7 @@ impl Copier {
             let place = copied.moved(offset);
             if place < next {
                 if place + 1 == next && copied.has_before && next == copied.began {
+                    relocate(&mut stored.record, offset - place);
                     same(self.target.log(), partition, place, &stored.record).await?;
                 }
                 continue;
@@ -372,10 +374,7 @@ impl Copier {
                 }
                 copied.moved.push((offset, offset - next));
             }
-            if stored.record.stamp().is_takeover() {
-                let drew = &mut stored.record.headers.tenure;
-                *drew = drew.wrapping_add(offset - next);
-            }
+            relocate(&mut stored.record, offset - next);
             stored.offset = next;
             copied.end = next + 1;
             note(&mut copied.written, &stored);
@@ -394,6 +393,9 @@ impl Copier {
     /// Reads what was written since the last time, and finds it the same.
     async fn compare(&mut self) -> Result<(), CopyError> {
         for (partition, copied) in (0..).zip(&mut self.partitions) {
+            if copied.began == copied.end {
+                continue;
+            }
             let (mut read, mut next) = (blake3::Hasher::new(), copied.began);
             let mut reader = self.target.log().read(partition, next);
             while next < copied.end {
@@ -405,20 +407,24 @@ impl Copier {
             if read.finalize() != copied.written.finalize() {
                 return Err(CopyError::Another { partition, offset: copied.began });
             }
+            copied.has_before = true;
             copied.began = copied.end;
-            copied.has_before |= copied.end > 0;
             copied.written.reset();
         }
         Ok(())
     }
 }
 
+/// Keeps the name of a takeover's tenure when the record moves forward `by` offsets.
+fn relocate(record: &mut Record, by: u64) {
+    if record.stamp().is_takeover() {
+        record.headers.tenure = record.headers.tenure.wrapping_add(by);
+    }
+}
+
 /// Finds `record` at `offset` of `log`.
 async fn same(log: &dyn Log, partition: Partition, offset: Offset, record: &Record) -> Result<(), CopyError> {
     let found = log.read(partition, offset).next().await?;
-    let is_same = found.first().is_some_and(|stored| {
-        // A takeover that moved is written otherwise.
-        stored.offset == offset && (stored.record == *record || record.stamp().is_takeover())
-    });
+    let is_same = found.first().is_some_and(|stored| stored.offset == offset && stored.record == *record);
     if is_same { Ok(()) } else { Err(CopyError::Another { partition, offset }) }
 }

@@ -87,7 +87,7 @@ impl EmbeddedLog {
             Err(TryLockError::WouldBlock) => return Err(OpenError::Locked(name)),
             Err(TryLockError::Error(error)) => return Err(storage(error)),
         }
-        if let Some(directory) = path.parent().filter(|_| is_new) {
+        if let Some(directory) = std::path::absolute(path).map_err(storage)?.parent().filter(|_| is_new) {
             // Else a power cut may take the file's name away.
             File::open(directory).and_then(|directory| directory.sync_all()).map_err(storage)?;
         }
@@ -124,6 +124,11 @@ impl EmbeddedLog {
     pub fn restore(&self, appends: &[Appended]) -> Result<(), AppendError> {
         let mut pen = self.pen.lock().unwrap_or_else(PoisonError::into_inner);
         self.file.restore(&mut pen, appends).map_err(|fault| AppendError::Unknown(fault.to_string()))
+    }
+
+    /// Removes the preallocated space after the last record.
+    pub fn trim(&self) -> io::Result<()> {
+        self.file.trim(&self.pen.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// Makes the records durable; the offset of the first one.

@@ -37,6 +37,7 @@ pub mod kafka;
 pub mod partition;
 pub mod record;
 pub mod simulated;
+pub mod tally;
 pub mod tenure;
 pub mod wire;
 

@@ -11,16 +11,19 @@ use usher_audit::history::History;
 use usher_audit::referee::{Rule, Violation};
 use usher_audit::told::Head;
 use usher_audit::words::{count, name, some};
+use usher_events::event::Signs;
 use usher_events::ids::OpeningId;
+use usher_http::key_ring;
 use usher_http::receipt::{Receipt, ReceiptKeys};
 
 use super::{BROKEN, Failure, Source, reading};
 use crate::cli;
 use crate::config::Config;
+use crate::inventory::RECEIPT_KEY;
 use crate::logs::Place;
 use crate::roles::parts;
-use crate::roles::serve::RECEIPT_KEY;
 use crate::text_file;
+use crate::{keys, log_copy};
 
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -54,14 +57,32 @@ pub(super) fn own_keys(config: &Config, source: &Source) -> Result<Vec<(String, 
     parts::ring_of(&config.receipt.keys, made).map_err(Failure::asked)
 }
 
+/// The keys in use, and the former ones in the key register.
+async fn known_keys(config: &Config, source: &Source) -> Result<ReceiptKeys, Failure> {
+    let place = reading::place_of(config, source);
+    let mut register = keys::logged(config, &place, u64::MAX).await.map_err(Failure::log)?;
+    match log_copy::stored_register(config, &place).await {
+        Ok(stored) => register.add(stored.changes()),
+        // An auditor may have access to the log only.
+        Err(error) => tracing::warn!(%error, "using only the keys in the settings and the log"),
+    }
+    let mut own = own_keys(config, source)?;
+    own.retain(|(_, secret)| !key_ring::public_key_of(secret).is_ok_and(|key| register.has_removed(&key)));
+    let ring = parts::receipt_ring(config, own).map_err(Failure::asked)?;
+    ring.ring().retain(register.verifying(Signs::Receipts));
+    if ring.ring().is_empty() {
+        return Err(Failure::asked(
+            "no keys of receipts are configured: give the published ones with --keys",
+        ));
+    }
+    Ok(ring)
+}
+
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
     let published = match &options.keys {
         Some(file) => json_of(file)?,
         None => {
-            let keys = ReceiptKeys::new(&config.pass.issuer, own_keys(config, &options.source)?);
-            let keys = keys.map_err(|_| {
-                Failure::asked("no keys of receipts are configured: give the published ones with --keys")
-            })?;
+            let keys = known_keys(config, &options.source).await?;
             serde_json::from_slice(&keys.published()).map_err(Failure::asked)?
         }
     };

@@ -21,6 +21,7 @@ use super::parts::{self, Surroundings};
 use super::staff::Staff;
 use super::{RoleError, metrics, own_address, servers, subjects, topic, versions};
 use crate::config::Config;
+use crate::keys::{Registrar, Writing};
 use crate::logging;
 use crate::sample;
 use crate::shutdown::Shutdown;
@@ -39,7 +40,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     config.outcomes_come_in_time()?;
     let draw_keys = parts::draw_keys(&config, None)?;
     let passes = parts::passes(&config, None)?;
-    let receipts = parts::receipts(&config, None)?;
+    let receipts = Some(parts::receipts(&config, None)?);
     let keys = parts::keys(&config, Vec::new())?;
     let listener = parts::listen(&config, 8081).await?;
     let reached_at = own_address::of(listener.local_addr()?, &config.kafka.brokers);
@@ -61,10 +62,12 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     parts::tell_of_proxies(&join_rates, readiness.clone());
     let has_database = !config.postgres.url.expose_secret().is_empty();
     let database = has_database.then(|| servers::postgres(&config)).transpose()?;
-    let staff = Staff::over(database, "command", keys.clone(), &config)?;
-    let staff = Staff { join_rates: Some(Arc::clone(&join_rates)), ..staff };
+    let staff = Staff::over(database.clone(), "command", keys.clone(), &config)?;
     let state =
         CommandState { writers: writers.writers(), keys, draw_keys, passes, receipts, claims, join_rates };
+    let writing = Writing { state: state.clone(), format: Arc::clone(&format), generated_pass_key: None };
+    let registrar = Registrar::new(state.keys.clone(), database.into(), Some(writing));
+    let staff = Staff { registrar, join_rates: Some(Arc::clone(&state.join_rates)), ..staff };
     parts::look_after_beacons(&config, state.clone(), stop.clone())?;
     if sample {
         let adding = add_sample(state.clone(), config.log.partitions, Arc::clone(&format));

@@ -36,6 +36,7 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
         servers::refuse_shared_sessions(&pool).await?;
         MIGRATIONS.run(&pool).await.map_err(|error| RoleError::Other(format!("the tables: {error}")))?;
         info!("the tables are up to date");
+        crate::keys::seed_database(&config, &pool).await?;
         if let Some(role) = analyst {
             let writes = let_analyst_in(&pool, &role).await;
             let writes = writes.map_err(|error| RoleError::Other(error.to_string()))?;

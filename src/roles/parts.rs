@@ -124,7 +124,15 @@ pub(crate) fn draw_keys(config: &Config, made: Option<SecretString>) -> Result<A
 
 fn draw_keys_of(config: &Config, made: Option<SecretString>) -> Result<DrawKeys, RoleError> {
     let configured = config.draw.keys.iter().map(|key| (key.id.clone(), key.secret.clone()));
-    let made = made.map(|secret| ("local".to_owned(), secret));
+    // The settings of a deployment that moved from `serve` have the generated key already.
+    let is_configured = |made: &SecretString| {
+        config
+            .draw
+            .keys
+            .iter()
+            .any(|key| key.id == "local" && key.secret.expose_secret() == made.expose_secret())
+    };
+    let made = made.filter(|made| !is_configured(made)).map(|secret| ("local".to_owned(), secret));
     let ring = DrawKeys::new(configured.chain(made).collect());
     ring.map_err(|error| RoleError::Setting(format!("draw.keys: {error}")))
 }
@@ -150,30 +158,34 @@ pub(crate) fn ring_of(
 ) -> Result<Vec<(String, SecretString)>, KeyRingError> {
     let mut keys: Vec<_> = configured.iter().map(|key| (key.id.clone(), key.secret.clone())).collect();
     if let Some(secret) = made {
-        keys.push((key_ring::id_of(&secret)?, secret));
+        let id = key_ring::id_of(&secret)?;
+        if keys.iter().all(|(configured, _)| *configured != id) {
+            keys.push((id, secret));
+        }
     }
     Ok(keys)
 }
 
-/// The key ring of receipts; none where no key is configured, and none `made`.
-pub(crate) fn receipts(
-    config: &Config,
-    made: Option<SecretString>,
-) -> Result<Option<Arc<ReceiptKeys>>, RoleError> {
-    if config.receipt.keys.is_empty() && made.is_none() {
-        return Ok(None);
-    }
+/// The key ring of receipts. Without a secret it still verifies with former keys.
+pub(crate) fn receipts(config: &Config, made: Option<SecretString>) -> Result<Arc<ReceiptKeys>, RoleError> {
     let ring = Arc::new(receipts_of(config, made.clone())?);
     let renewing = Arc::clone(&ring);
     config
         .renewal
         .follow(move |config| receipts_of(config, made.clone()), move |ring| renewing.replace(&ring));
-    Ok(Some(ring))
+    Ok(ring)
+}
+
+pub(crate) fn receipt_ring(
+    config: &Config,
+    keys: Vec<(String, SecretString)>,
+) -> Result<ReceiptKeys, KeyRingError> {
+    let issuer = &config.pass.issuer;
+    if keys.is_empty() { Ok(ReceiptKeys::without_secrets(issuer)) } else { ReceiptKeys::new(issuer, keys) }
 }
 
 fn receipts_of(config: &Config, made: Option<SecretString>) -> Result<ReceiptKeys, RoleError> {
-    let keys =
-        ring_of(&config.receipt.keys, made).and_then(|keys| ReceiptKeys::new(&config.pass.issuer, keys));
+    let keys = ring_of(&config.receipt.keys, made).and_then(|keys| receipt_ring(config, keys));
     keys.map_err(|error| RoleError::Setting(format!("receipt.keys: {error}")))
 }
 

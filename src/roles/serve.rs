@@ -4,18 +4,18 @@ mod privacy;
 
 use std::convert::Infallible;
 use std::fs;
-use std::io::Write;
-use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
 use secrecy::{ExposeSecret, SecretString};
-use tracing::info;
+use tracing::{info, warn};
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
+use usher_events::event::{KeysChanged, Signs};
 use usher_events::ids::Hash;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys};
+use usher_http::key_ring;
 use usher_http::server::{Gate, Readiness};
 use usher_log::Log;
 use usher_log::embedded::{EmbeddedLog, OpenError};
@@ -32,19 +32,20 @@ use usher_query::{QueryState, Readers};
 
 use super::health::{self, Ownerless};
 use super::parts::{self, Surroundings};
-use super::staff::{KeyStore, Staff};
+use super::staff::Staff;
 use super::webhooks::Webhooks;
 use super::{RoleError, metrics, subjects};
 use crate::config::Config;
+use crate::inventory::{DRAW_KEY, LOG, OPERATOR_HASH, PASS_KEY, RECEIPT_KEY};
+use crate::keys::{KeyStore, Registrar, Writing};
 use crate::logging;
+use crate::logs::failed;
 use crate::sample;
 use crate::shutdown::Shutdown;
+use crate::text_file;
 
 /// How often to look whether all is read.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
-
-/// The key of receipts that is made at the first start, in the data directory.
-pub(crate) const RECEIPT_KEY: &str = "receipt.key";
 
 /// Runs until told to stop.
 pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Result<(), RoleError> {
@@ -60,13 +61,14 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let log: Arc<dyn Log> = file.clone();
     writer::check_partition_count(&*log, partitions).await?;
     // Openings that were scheduled with the made key need it for their draw.
-    let made = dir.join("draw.key");
-    let made = (config.draw.keys.is_empty() || made.exists()).then(|| kept_secret(&made)).transpose()?;
-    let draw_keys = parts::draw_keys(&config, made)?;
-    let made = if config.pass.keys.is_empty() { Some(kept_secret(&dir.join("pass.key"))?) } else { None };
+    let made =
+        (config.draw.keys.is_empty() || dir.join(DRAW_KEY).exists()).then(|| kept_secret(&dir, DRAW_KEY));
+    let draw_keys = parts::draw_keys(&config, made.transpose()?)?;
+    let made = generated_key(&dir, PASS_KEY, Signs::Passes, config.pass.keys.is_empty()).await?;
+    let generated_pass_key = made.as_ref().map(key_ring::public_key_of).transpose().map_err(failed)?;
     let passes = parts::passes(&config, made)?;
-    let made = if config.receipt.keys.is_empty() { Some(kept_secret(&dir.join(RECEIPT_KEY))?) } else { None };
-    let receipts = parts::receipts(&config, made)?;
+    let made = generated_key(&dir, RECEIPT_KEY, Signs::Receipts, config.receipt.keys.is_empty()).await?;
+    let receipts = Some(parts::receipts(&config, made)?);
     let subject_keys = subjects::in_directory(&dir);
     let claims = subjects::claims(&config, &subject_keys).await?;
     let keys = keys(&config, &dir)?;
@@ -74,6 +76,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
 
     let address = parts::advertised(&config, listener.local_addr()?);
     let writer_config = parts::writer_config(&config, address, Arc::clone(&draw_keys));
+    let format = Arc::clone(&writer_config.format);
     let writers = WriterThreads::start(writer_config, Arc::clone(&log))?;
     writers.want(&(0..partitions).collect::<Vec<_>>());
     let snapshots = dir.join("snapshots");
@@ -104,8 +107,9 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let names = Arc::new(SeatNames::new(Arc::new(bookings.clone()), partitions));
     let telling = webhooks.as_ref().map(|webhooks| webhooks.send(&names, &stop)).transpose()?;
     let (outbox, join_rates) = (webhooks.as_ref().map(Webhooks::outbox), Some(Arc::clone(&state.join_rates)));
-    let staff =
-        Staff { role: "serve", keys: keys.clone(), store: KeyStore::in_directory(&dir), outbox, join_rates };
+    let writing = Writing { state: state.clone(), format, generated_pass_key };
+    let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));
+    let staff = Staff { role: "serve", registrar: Arc::clone(&registrar), outbox, join_rates };
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
     let query_config = parts::query_config(&config);
     let looking = lanes::look_after(queues.clone(), bookings.clone(), snapshots, stop.clone());
@@ -139,7 +143,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
             !ownerless.wait() && projections.caught_up()
         };
         let minded = tokio::select! {
-            Err(error) = start.mind(look, sample.then_some(&state)) => Err(error),
+            Err(error) = start.mind(look, &registrar, &state, sample) => Err(error),
             fault = file.failed() => Err(RoleError::Other(format!("the log's storage failed: {fault}"))),
             () = stop.cancelled() => Ok(()),
         };
@@ -168,7 +172,7 @@ fn open(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> {
     privacy::make(dir).map_err(|error| {
         RoleError::Setting(format!("data.dir: {} cannot be made or read: {error}", dir.display()))
     })?;
-    let opened = EmbeddedLog::open(&dir.join("log.usher"), partitions);
+    let opened = EmbeddedLog::open(&dir.join(LOG), partitions);
     let log = opened.map_err(|error| match error {
         OpenError::Locked(_) => RoleError::Log(error, "stop it, or set another data.dir (USHER_DATA__DIR)"),
         _ => RoleError::Log(error, "nothing in it was changed"),
@@ -189,12 +193,19 @@ impl Start {
     async fn mind(
         &self,
         look: impl Fn() -> bool,
-        sample: Option<&CommandState>,
+        registrar: &Registrar,
+        state: &CommandState,
+        sample: bool,
     ) -> Result<Infallible, RoleError> {
         while !look() {
             tokio::time::sleep(LOOK_EVERY).await;
         }
-        if let Some(state) = sample {
+        if state.writers.owned_partitions().contains(&KeysChanged::PARTITION)
+            && let Err(error) = registrar.flush().await
+        {
+            warn!(%error, "key changes will be logged later");
+        }
+        if sample {
             sample::add(state).await.map_err(RoleError::Other)?;
         }
         self.gate.open();
@@ -208,12 +219,44 @@ impl Start {
 }
 
 /// A secret of this data directory, made at the first start.
-fn kept_secret(file: &Path) -> Result<SecretString, RoleError> {
+fn kept_secret(dir: &Path, name: &str) -> Result<SecretString, RoleError> {
+    let file = dir.join(name);
     if !file.exists() {
-        write_private(file, &auth::mint())?;
+        text_file::replace(dir, name, &auth::mint())?;
         info!(file = %file.display(), "made a secret key");
     }
     Ok(SecretString::from(fs::read_to_string(file)?.trim().to_owned()))
+}
+
+/// The generated signing key in the file `name`, if it `is_needed`. Its public half is registered
+/// either way, so that it keeps verifying after a configured key has replaced it.
+async fn generated_key(
+    dir: &Path,
+    name: &str,
+    signs: Signs,
+    is_needed: bool,
+) -> Result<Option<SecretString>, RoleError> {
+    let file = dir.join(name);
+    if !is_needed && !file.exists() {
+        return Ok(None);
+    }
+    let unusable =
+        |_| failed(format!("{} is damaged: restore it, or delete it to get a new key", file.display()));
+    let secret = kept_secret(dir, name)?;
+    let public = key_ring::public_key_of(&secret).map_err(unusable)?;
+    let store = KeyStore::in_directory(dir);
+    let mut register = store.read().await.map_err(failed)?.unwrap_or_default();
+    if is_needed && register.has_removed(&public) {
+        return Err(failed(format!(
+            "{} has a key that was removed: delete it to get a new key",
+            file.display()
+        )));
+    }
+    if !register.verifying(signs).contains(&public) {
+        register.publish(signs, public);
+        store.merge(&register).await.map_err(failed)?;
+    }
+    Ok(is_needed.then_some(secret))
 }
 
 /// The configured keys; with no operator's among them, the one made at the
@@ -223,14 +266,14 @@ fn keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
     if configured.has_operator() {
         return Ok(configured);
     }
-    let file = dir.join("operator.sha256");
+    let file = dir.join(OPERATOR_HASH);
     let sha256: Hash = if file.exists() {
         let text = fs::read_to_string(&file)?;
         let unreadable = |error| RoleError::Setting(format!("{}: {error}", file.display()));
         text.trim().parse().map_err(unreadable)?
     } else {
         let (key, made) = auth::mint_key("operator", KeyKind::Operator);
-        write_private(&file, &made.sha256.to_string())?;
+        text_file::replace(dir, OPERATOR_HASH, &made.sha256.to_string())?;
         let key = key.expose_secret();
         crate::cli::say(&format!("operator key (shown this once, only its hash is kept): {key}\n"));
         made.sha256
@@ -238,10 +281,4 @@ fn keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
     let (scopes, prefixes) = (Vec::new(), Vec::new());
     let made = KeyConfig { name: "operator".to_owned(), kind: KeyKind::Operator, sha256, scopes, prefixes };
     parts::keys(config, vec![made])
-}
-
-fn write_private(file: &Path, text: &str) -> Result<(), RoleError> {
-    let mut file = fs::OpenOptions::new().write(true).create_new(true).mode(0o600).open(file)?;
-    file.write_all(text.as_bytes())?;
-    Ok(file.sync_all()?)
 }

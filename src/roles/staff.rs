@@ -23,10 +23,10 @@ use usher_projector::webhooks::Outbox;
 use usher_reach::database::Database;
 use utoipa::openapi::OpenApi;
 
-pub(crate) use self::keys::{KeyStore, Register, Unavailable};
 use super::parts::Surroundings;
 use super::{RoleError, webhooks};
 use crate::config::Config;
+use crate::keys::{KeyStore, Registrar};
 
 const COMMON: Common = Common {
     any: &[("400", "Problem `malformed`")],
@@ -41,8 +41,7 @@ const COMMON: Common = Common {
 /// What a role brings to these routes.
 pub(super) struct Staff {
     pub(super) role: &'static str,
-    pub(super) keys: Keys,
-    pub(super) store: KeyStore,
+    pub(super) registrar: Arc<Registrar>,
     pub(super) outbox: Option<Arc<dyn Outbox>>,
     /// Where it takes joins.
     pub(super) join_rates: Option<Arc<JoinRates>>,
@@ -57,13 +56,7 @@ impl Staff {
         config: &Config,
     ) -> Result<Self, RoleError> {
         let outbox = database.clone().map(|database| webhooks::outbox_in(database, config)).transpose()?;
-        Ok(Self {
-            role,
-            keys,
-            store: database.map_or(KeyStore::Nowhere, KeyStore::Database),
-            outbox,
-            join_rates: None,
-        })
+        Ok(Self { role, registrar: Registrar::new(keys, database.into(), None), outbox, join_rates: None })
     }
 
     /// The routes; what they need is kept fresh until told to stop.
@@ -73,11 +66,19 @@ impl Staff {
         around: &Surroundings,
         stop: &CancellationToken,
     ) -> Result<(Router, OpenApi), RoleError> {
+        let (registrar, keys) = (Arc::clone(&self.registrar), self.registrar.keys.clone());
+        // A sale goes on without the database, but a damaged file will not mend itself.
+        if let (Err(error), KeyStore::Directory(_)) =
+            (registrar.poll(&around.readiness).await, &registrar.store)
+        {
+            return Err(RoleError::Other(error.to_string()));
+        }
+        tokio::spawn(stop.clone().run_until_cancelled_owned(registrar.follow(around.readiness.clone())));
         let routes = vitals::routes(&self, around, stop)
-            .merge(keys::routes(self.store, self.keys.clone(), stop).await?)
-            .merge(plan_checks::routes(self.keys.clone()))
-            .merge(rehearsals::routes(self.keys.clone(), config.data.dir.clone(), stop.clone()))
-            .merge(webhooks::routes(self.outbox, self.keys));
+            .merge(keys::routes(self.registrar))
+            .merge(plan_checks::routes(keys.clone()))
+            .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))
+            .merge(webhooks::routes(self.outbox, keys));
         let (router, mut openapi) = routes.split_for_parts();
         description::complete(&mut openapi, &COMMON);
         Ok((router, openapi))

@@ -197,6 +197,10 @@ impl LogFile {
         Ok(())
     }
 
+    pub(super) fn trim(&self, pen: &Pen) -> io::Result<()> {
+        self.storage.cut(pen.position + pen.blocks.len() as u64)
+    }
+
     /// The first partition that does not begin with its first record, and
     /// where it begins.
     pub(super) fn begins_late(&self) -> Option<(Partition, Offset)> {

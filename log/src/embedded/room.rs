@@ -75,6 +75,7 @@ impl Roomy {
     /// Forgets everything from `size` on.
     pub(super) fn cut(&self, size: u64) -> io::Result<()> {
         let _moving = self.shared.moving();
+        self.shared.written.store(0, Ordering::Release);
         self.shared.file.set_len(size)?;
         self.shared.file.sync_data()?;
         // The block that the end is in is written again as a whole.
@@ -115,6 +116,10 @@ impl Shared {
                 continue;
             }
             let _moving = self.moving();
+            // The file was cut meanwhile.
+            if self.written.load(Ordering::Acquire) == 0 {
+                continue;
+            }
             let position = self.end.load(Ordering::Acquire);
             if let Err(fault) = self.file.write_all_at(zeros.bytes(), position) {
                 warn!(%fault, "no more room is made in the log's file; appends take longer, as long as any fit");

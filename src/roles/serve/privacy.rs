@@ -9,17 +9,6 @@ use std::path::Path;
 use rustix::fs::Mode;
 use tracing::{info, warn};
 
-/// What `serve` has in its directory.
-const OURS: [&str; 8] = [
-    "log.usher",
-    "webhooks.redb",
-    "draw.key",
-    "pass.key",
-    "receipt.key",
-    "operator.sha256",
-    "subjects",
-    "snapshots",
-];
 /// What everybody may do, and what others than the owner may.
 const EVERYBODY: u32 = 0o007;
 const OTHERS: u32 = 0o077;
@@ -40,7 +29,7 @@ fn close(dir: &Path) -> io::Result<()> {
     let mut is_ours = true;
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
-        if OURS.iter().any(|name| entry.file_name() == *name) {
+        if crate::inventory::files().any(|name| entry.file_name() == name) {
             close_one(&entry.path())?;
         } else {
             is_ours = false;

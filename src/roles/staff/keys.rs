@@ -1,11 +1,6 @@
-//! Keys are listed, made and withdrawn while usher runs. Each instance has them
-//! in memory, so that no request waits for the database to say who calls.
-
-mod register;
-mod store;
+//! Routes that list, create and revoke API keys.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use axum::Json;
 use axum::extract::{Request, State};
@@ -13,10 +8,8 @@ use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use secrecy::ExposeSecret;
 use serde::{Deserialize, Serialize};
-use tokio::sync::Mutex;
-use tokio::time::timeout;
-use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
+use usher_events::event::KeyAction;
 use usher_events::ids::OpeningId;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys, Right};
 use usher_http::body::{Path, Query, SMALL};
@@ -24,83 +17,114 @@ use usher_http::problem::Problem;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use self::register::KeysDocument;
-pub(crate) use self::register::Register;
-pub(crate) use self::store::{KeyStore, Unavailable};
-use super::{Nothing, RoleError, body_of};
+use super::{Nothing, body_of};
+use crate::keys::{Act, Register, Registrar};
 
-/// How often an instance looks for what others did.
-const LOOK_EVERY: Duration = Duration::from_secs(2);
-/// How long the database may take.
-const ANSWER_WITHIN: Duration = Duration::from_secs(5);
 const MOST_PREFIXES: usize = 20;
+const MAX_ACTIVE: usize = 500;
+/// Revoked keys are never forgotten, so they need a bound too.
+const MAX_CREATED: usize = 10_000;
 
-struct Registrar {
-    keys: Keys,
-    /// Locked until what was read is enforced, so that nothing older follows something newer.
-    store: Mutex<KeyStore>,
-}
-
-pub(super) async fn routes(
-    store: KeyStore,
-    keys: Keys,
-    stop: &CancellationToken,
-) -> Result<OpenApiRouter, RoleError> {
-    let is_shared = matches!(store, KeyStore::Database(_));
-    let registrar = Arc::new(Registrar { keys, store: Mutex::new(store) });
-    let first = registrar.look().await;
-    if is_shared {
-        // A sale goes on without the database.
-        tokio::spawn(stop.clone().run_until_cancelled_owned(Arc::clone(&registrar).follow()));
-    } else {
-        first.map_err(|error| RoleError::Other(error.to_string()))?;
-    }
-    Ok(OpenApiRouter::new()
+pub(super) fn routes(registrar: Arc<Registrar>) -> OpenApiRouter {
+    OpenApiRouter::new()
         .routes(routes!(list_keys, make_key))
         .routes(routes!(withdraw_key))
-        .with_state(registrar))
+        .with_state(registrar)
 }
 
-impl Registrar {
-    async fn look(&self) -> Result<Register, Unavailable> {
-        let store = self.store.lock().await;
-        timeout(ANSWER_WITHIN, store.read()).await?.inspect(|register| register.enforce(&self.keys))
-    }
+/// A key, without anything that it could be found by.
+#[derive(Serialize, utoipa::ToSchema)]
+struct KeyDocument {
+    name: String,
+    role: KeyKind,
+    may: Vec<Right>,
+    /// Only in openings whose ids begin with one of these; empty: in all.
+    prefixes: Vec<String>,
+    /// Null: it stands in the settings.
+    #[schema(required = true)]
+    made: Option<Act>,
+    #[schema(required = true)]
+    withdrawn: Option<Act>,
+}
 
-    async fn follow(self: Arc<Self>) {
-        let mut was_away = false;
-        loop {
-            tokio::time::sleep(LOOK_EVERY).await;
-            let fault = self.look().await.err();
-            match (&fault, was_away) {
-                (Some(error), false) => {
-                    warn!(%error, "keys that were made or withdrawn stay as they are known")
-                }
-                (None, true) => info!("keys that are made or withdrawn are known again"),
-                _ => {}
-            }
-            was_away = fault.is_some();
+/// Those of the settings, then those that were made.
+#[derive(Serialize, utoipa::ToSchema)]
+struct KeysDocument {
+    keys: Vec<KeyDocument>,
+}
+
+fn caller(keys: &Keys, headers: &HeaderMap) -> Result<KeyConfig, Problem> {
+    let caller = keys.caller(headers)?;
+    caller.with(Right::Keys, None)?;
+    Ok(caller.staff()?.config().clone())
+}
+
+/// Refuses a key that another instance revoked a moment ago: it must not create a successor.
+fn ensure_valid(register: &Register, key: &KeyConfig) -> Result<(), Problem> {
+    if register.revoked().contains_key(&key.sha256) {
+        Err(Problem::unauthorized("this key was revoked"))
+    } else {
+        Ok(())
+    }
+}
+
+fn all<'a>(register: &'a Register, keys: &Keys) -> impl Iterator<Item = (KeyConfig, Option<&'a Act>)> {
+    let configured = keys.configured().into_iter().map(|key| (key.config().clone(), None));
+    configured.chain(register.created().into_iter().map(|(key, act)| (key, Some(act))))
+}
+
+fn listed(register: &Register, keys: &Keys) -> KeysDocument {
+    let revoked = register.revoked();
+    let listed = all(register, keys).map(|(key, made)| KeyDocument {
+        may: key.rights().collect(),
+        made: made.cloned(),
+        withdrawn: revoked.get(&key.sha256).copied().cloned(),
+        name: key.name,
+        role: key.kind,
+        prefixes: key.prefixes,
+    });
+    KeysDocument { keys: listed.collect() }
+}
+
+fn create(register: &mut Register, key: KeyConfig, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
+    ensure_valid(register, by)?;
+    // The log knows staff by these names alone.
+    if all(register, keys).any(|(known, _)| known.name == key.name) {
+        return Err(Problem::new(StatusCode::CONFLICT, "name-taken", "Another key has or had this name"));
+    }
+    let (created, revoked) = (register.created(), register.revoked());
+    let too_many = Problem::new(StatusCode::CONFLICT, "too-many-keys", "There are too many keys");
+    if created.len() >= MAX_CREATED {
+        return Err(
+            too_many.detail(format!("at most {MAX_CREATED} can ever be created: add keys to `auth.keys`"))
+        );
+    }
+    if created.iter().filter(|(key, _)| !revoked.contains_key(&key.sha256)).count() >= MAX_ACTIVE {
+        return Err(too_many.detail(format!("at most {MAX_ACTIVE}: revoke one first")));
+    }
+    let KeyConfig { name, kind, sha256, prefixes, .. } = key;
+    register.record(KeyAction::Created { name, role: kind.name().to_owned(), sha256, prefixes }, &by.name);
+    Ok(())
+}
+
+/// Revokes every key of this name: the settings may have several.
+fn revoke(register: &mut Register, name: &str, keys: &Keys, by: &KeyConfig) -> Result<(), Problem> {
+    ensure_valid(register, by)?;
+    if name == by.name {
+        let problem = Problem::new(StatusCode::CONFLICT, "own-key", "A key cannot revoke itself");
+        return Err(problem.detail("create another operator key, and revoke this one with it"));
+    }
+    let named: Vec<_> =
+        all(register, keys).filter(|(key, _)| key.name == name).map(|(key, _)| key.sha256).collect();
+    if named.is_empty() {
+        return Err(Problem::not_found("there is no such key"));
+    }
+    for sha256 in named {
+        if !register.revoked().contains_key(&sha256) {
+            register.record(KeyAction::Revoked { name: name.to_owned(), sha256 }, &by.name);
         }
     }
-
-    fn caller(&self, headers: &HeaderMap) -> Result<KeyConfig, Problem> {
-        let caller = self.keys.caller(headers)?;
-        caller.with(Right::Keys, None)?;
-        Ok(caller.staff()?.config().clone())
-    }
-
-    async fn change(
-        &self,
-        by: &KeyConfig,
-        change: impl FnOnce(&mut Register) -> Result<(), Problem>,
-    ) -> Result<Register, Problem> {
-        let store = self.store.lock().await;
-        let changing = store.change(|register| register.admits(by).and_then(|()| change(register)));
-        timeout(ANSWER_WITHIN, changing)
-            .await
-            .map_err(Unavailable::from)?
-            .inspect(|register| register.enforce(&self.keys))
-    }
+    Ok(())
 }
 
 /// All keys, with what they may do.
@@ -117,8 +141,8 @@ async fn list_keys(
     _: Query<Nothing>,
     headers: HeaderMap,
 ) -> Result<Json<KeysDocument>, Problem> {
-    state.caller(&headers)?;
-    Ok(Json(state.look().await?.listed(&state.keys)))
+    caller(&state.keys, &headers)?;
+    Ok(Json(listed(&state.sync().await?, &state.keys)))
 }
 
 /// A key that is wanted.
@@ -159,7 +183,7 @@ async fn make_key(
     _: Query<Nothing>,
     request: Request,
 ) -> Result<Response, Problem> {
-    let by = state.caller(request.headers())?;
+    let by = caller(&state.keys, request.headers())?;
     let KeyBody { name, role, prefixes } = body_of::<_, SMALL>(request).await?;
     if prefixes.len() > MOST_PREFIXES {
         return Err(Problem::invalid("prefixes", format!("expected at most {MOST_PREFIXES}")));
@@ -167,8 +191,12 @@ async fn make_key(
     let (key, config) = auth::mint_key(&name, role);
     let config = KeyConfig { prefixes: prefixes.iter().map(ToString::to_string).collect(), ..config };
     Keys::new(vec![config.clone()]).map_err(|error| Problem::invalid("name", error.to_string()))?;
-    state.change(&by, |register| register.make(config, &state.keys, &by.name)).await?;
-    info!(name, role = role.name(), by = by.name, "a key was made");
+    state.change(|register| create(register, config, &state.keys, &by)).await?;
+    // The key works and cannot be shown again, so the request succeeds either way.
+    if let Err(error) = state.flush().await {
+        warn!(name, %error, "the new key will be logged later");
+    }
+    info!(name, role = role.name(), by = by.name, "created an API key");
     let made = MadeKeyDocument { name, key: key.expose_secret().to_owned() };
     Ok((StatusCode::CREATED, [(header::CACHE_CONTROL, "no-store")], Json(made)).into_response())
 }
@@ -191,8 +219,9 @@ async fn withdraw_key(
     _: Query<Nothing>,
     headers: HeaderMap,
 ) -> Result<Json<KeysDocument>, Problem> {
-    let by = state.caller(&headers)?;
-    let register = state.change(&by, |register| register.withdraw(&name, &state.keys, &by.name)).await?;
-    info!(name, by = by.name, "a key was withdrawn");
-    Ok(Json(register.listed(&state.keys)))
+    let by = caller(&state.keys, &headers)?;
+    let register = state.change(|register| revoke(register, &name, &state.keys, &by)).await?;
+    info!(name, by = by.name, "revoked an API key");
+    state.flush().await?;
+    Ok(Json(listed(&register, &state.keys)))
 }

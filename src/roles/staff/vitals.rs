@@ -21,7 +21,8 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use uuid::Uuid;
 
-use super::{KeyStore, Nothing, Staff, Surroundings};
+use super::{Nothing, Staff, Surroundings};
+use crate::keys::KeyStore;
 
 const COUNT_EVERY: Duration = Duration::from_secs(2);
 /// Half a minute of them.
@@ -136,9 +137,13 @@ pub(super) fn routes(staff: &Staff, around: &Surroundings, stop: &CancellationTo
     let state = Arc::new(Vitals {
         instance: Uuid::new_v4(),
         role: staff.role,
-        keys: staff.keys.clone(),
+        keys: staff.registrar.keys.clone(),
         readiness: around.readiness.clone(),
-        database: if let KeyStore::Database(database) = &staff.store { Some(database.clone()) } else { None },
+        database: if let KeyStore::Database(database) = &staff.registrar.store {
+            Some(database.clone())
+        } else {
+            None
+        },
         traffic: Mutex::default(),
     });
     let (kept, metrics, rates) = (Arc::clone(&state), around.metrics.clone(), staff.join_rates.clone());

@@ -1,7 +1,7 @@
 //! Where the register of keys is kept.
 
 use std::fs::File;
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
 use axum::http::StatusCode;
@@ -10,18 +10,24 @@ use usher_http::problem::Problem;
 use usher_reach::database::Database;
 
 use super::register::Register;
+use crate::inventory::{KEY_LOCK, KEY_REGISTER as FILE};
+use crate::text_file;
 
-/// Its name in the data directory.
-const FILE: &str = "keys.json";
 /// Postgres's `undefined_table`.
 const NO_TABLE: &str = "42P01";
 
 pub(crate) enum KeyStore {
-    /// Of `serve`, which is alone there.
+    /// Of `serve`.
     Directory(PathBuf),
     Database(Database),
     /// `command` may run without a database.
     Nowhere,
+}
+
+impl From<Option<Database>> for KeyStore {
+    fn from(database: Option<Database>) -> Self {
+        database.map_or(Self::Nowhere, Self::Database)
+    }
 }
 
 /// Why the register cannot be read or written.
@@ -37,6 +43,8 @@ pub(crate) enum Unavailable {
     Silent(#[from] tokio::time::error::Elapsed),
     #[error("every instance of `command` needs `postgres.url` for this")]
     Nowhere,
+    #[error("the change is in force, but not in the log yet; retry until it is")]
+    NotLogged,
 }
 
 impl From<Unavailable> for Problem {
@@ -44,6 +52,9 @@ impl From<Unavailable> for Problem {
         if matches!(error, Unavailable::Nowhere) {
             return Self::new(StatusCode::CONFLICT, "keys-not-kept", "There is no place to keep keys")
                 .detail(error.to_string());
+        }
+        if matches!(error, Unavailable::NotLogged) {
+            return Self::unavailable("keys-unavailable", error.to_string());
         }
         warn!(%error, "keys cannot be listed, made or withdrawn");
         Self::unavailable("keys-unavailable", "the register of keys cannot be reached now")
@@ -59,12 +70,10 @@ impl KeyStore {
         Self::Directory(dir.to_owned())
     }
 
-    pub(crate) async fn read(&self) -> Result<Register, Unavailable> {
+    /// `None` in a new store, which says nothing about revocations.
+    pub(crate) async fn read(&self) -> Result<Option<Register>, Unavailable> {
         let json: Option<String> = match self {
-            Self::Directory(dir) => match std::fs::read_to_string(dir.join(FILE)) {
-                Err(error) if error.kind() == ErrorKind::NotFound => None,
-                read => Some(read?),
-            },
+            Self::Directory(dir) => read_file(dir)?,
             Self::Database(database) => {
                 let reading = sqlx::query_scalar("SELECT register::text FROM usher_staff.keys");
                 match reading.fetch_optional(database).await {
@@ -75,10 +84,10 @@ impl KeyStore {
             }
             Self::Nowhere => None,
         };
-        Ok(json.as_deref().map(serde_json::from_str).transpose()?.unwrap_or_default())
+        Ok(json.as_deref().map(serde_json::from_str).transpose()?)
     }
 
-    /// Changes it for good, or not at all. Within a process the caller sees to one at a time.
+    /// Changes it for good, or not at all.
     pub(super) async fn change<E: From<Unavailable>>(
         &self,
         change: impl FnOnce(&mut Register) -> Result<(), E>,
@@ -90,9 +99,14 @@ impl KeyStore {
         };
         match self {
             Self::Directory(dir) => {
-                let (register, json) = changed(self.read().await?)?;
+                // `usher signing-keys` writes beside a running `serve`.
+                let lock = File::create(dir.join(KEY_LOCK)).map_err(away)?;
+                lock.lock().map_err(away)?;
+                let json = read_file(dir).map_err(away)?;
+                let (register, json) =
+                    changed(serde_json::from_str(json.as_deref().unwrap_or("{}")).map_err(away)?)?;
                 // Without an await: a request that is given up must not leave it written and not enforced.
-                replace(dir, &json).map_err(away)?;
+                text_file::replace(dir, FILE, &json).map_err(away)?;
                 Ok(register)
             }
             Self::Database(database) => {
@@ -114,23 +128,18 @@ impl KeyStore {
         }
     }
 
-    /// Adds what a copy of a log brings along.
-    pub(crate) async fn restore(&self, copied: &Register) -> Result<(), Unavailable> {
-        if copied.is_empty() {
-            return Ok(());
-        }
+    pub(crate) async fn merge(&self, other: &Register) -> Result<(), Unavailable> {
         let adding = self.change(|register| {
-            register.add(copied);
+            register.add(other.changes());
             Ok(())
         });
         adding.await.map(drop)
     }
 }
 
-fn replace(dir: &Path, json: &str) -> io::Result<()> {
-    let mut new = tempfile::NamedTempFile::new_in(dir)?;
-    new.write_all(json.as_bytes())?;
-    new.as_file().sync_all()?;
-    new.persist(dir.join(FILE))?;
-    File::open(dir)?.sync_all()
+fn read_file(dir: &Path) -> io::Result<Option<String>> {
+    match std::fs::read_to_string(dir.join(FILE)) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        read => read.map(Some),
+    }
 }

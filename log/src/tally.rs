@@ -1,0 +1,156 @@
+//! Counts what a log contains, to verify a copy without relying on the code that made it.
+//!
+//! Tally the destination, then continue that tally over the source: this fails unless the
+//! source continues the destination, and says what the destination must contain afterwards.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+use usher_events::event::{Event, KeyChange};
+use usher_events::ids::{Hash, OpeningId};
+use usher_events::time::Timestamp;
+
+use crate::copy::{CopyError, Source};
+use crate::record::{self, Offset, StoredRecord};
+use crate::tenure::{Cursor, Verdict, named};
+use crate::{Partition, ReadError, wire};
+
+/// How long a source may take to deliver records that it is known to have.
+const READ_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Where a partition ends.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Tip {
+    /// The number of records.
+    pub end: Offset,
+    /// The hash of the last record. Tenures are random, so it identifies the whole history.
+    last: Option<Hash>,
+    cursor: Cursor,
+}
+
+impl Tip {
+    /// The tip before `first`, for a partial log that does not record what it continues.
+    pub fn assumed_before(first: &StoredRecord) -> Self {
+        let stamp = first.record.stamp();
+        let cursor =
+            Cursor { tenure: stamp.tenure, n: stamp.n.saturating_sub(1), open: true, ..Cursor::default() };
+        Self { end: first.offset, last: None, cursor }
+    }
+}
+
+/// Where an opening's hash chain ends.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Head {
+    /// The number of its valid events.
+    pub events: u64,
+    /// The chain value of the last one.
+    pub chain: Hash,
+    /// Whether somebody joined with a claim.
+    pub has_subjects: bool,
+}
+
+/// What a log contains.
+#[derive(Debug, Clone, Default)]
+pub struct Tally {
+    /// Of each partition that has records.
+    pub tips: BTreeMap<Partition, Tip>,
+    /// Of each opening.
+    pub heads: BTreeMap<OpeningId, Head>,
+    /// The partition count that its takeovers state.
+    pub partitions: Option<u32>,
+    /// Each with the offset of its event.
+    pub key_changes: Vec<(Offset, KeyChange)>,
+    /// When the log took its newest record.
+    pub newest: Option<Timestamp>,
+}
+
+impl Tally {
+    /// The number of records in `partition`.
+    pub fn end(&self, partition: Partition) -> Offset {
+        self.tips.get(&partition).map_or(0, |tip| tip.end)
+    }
+
+    /// Checks that nothing is missing between this log and a part that begins at `base`.
+    pub fn reaches(&self, base: &BTreeMap<Partition, Tip>) -> Result<(), CopyError> {
+        for (&partition, base) in base {
+            let own = self.tips.get(&partition).copied().unwrap_or_default();
+            if own.end < base.end {
+                return Err(CopyError::Missing { partition, from: own.end, to: base.end - 1 });
+            }
+            if own.end == base.end && base.last.is_some() && own.last != base.last {
+                return Err(CopyError::Another { partition, offset: own.end.saturating_sub(1) });
+            }
+        }
+        Ok(())
+    }
+
+    /// Continues with what `source` has now.
+    pub async fn read(&mut self, source: &mut dyn Source) -> Result<(), CopyError> {
+        let mut unlinked = self.heads.clone();
+        let timed_out = |_| ReadError::Retryable(format!("no record arrived within {READ_TIMEOUT:?}"));
+        while let Some(appended) =
+            tokio::time::timeout(READ_TIMEOUT, source.more()).await.map_err(timed_out)??
+        {
+            let (partition, count) = (appended.partition, appended.records.len());
+            for (index, stored) in (1..).zip(&appended.records) {
+                let (tip, offset) = (self.tips.entry(partition).or_default(), stored.offset);
+                if offset + 1 == tip.end && tip.last.is_some_and(|last| last != fingerprint(stored)) {
+                    return Err(CopyError::Another { partition, offset });
+                }
+                if offset < tip.end {
+                    continue;
+                }
+                if offset > tip.end && (tip.end == 0 || !source.has_gaps()) {
+                    return Err(CopyError::Missing { partition, from: tip.end, to: offset - 1 });
+                }
+                tip.end += 1;
+                tip.last = (index == count).then(|| fingerprint(stored));
+                self.newest = self.newest.max(Some(stored.appended_at));
+                // Void records are checked too: a part of another log looks like them.
+                let record = &stored.record;
+                let is_void = tip.cursor.judge(offset, record.stamp()) == Verdict::Void;
+                if let Some((opening, head)) = record.key.as_ref().and_then(|key| unlinked.remove_entry(key))
+                    && (!is_void || record.headers.seq == head.events + 1)
+                    && record.headers.chain
+                        != record::chain(&head.chain, &opening, &record.value, &record.headers)
+                {
+                    return Err(CopyError::Another { partition, offset });
+                }
+                if !is_void {
+                    self.count(stored);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn count(&mut self, StoredRecord { record, offset, .. }: &StoredRecord) {
+        let Some(opening) = &record.key else {
+            match record.event().as_deref() {
+                Ok(Event::WriterClaimed(takeover)) => self.partitions = Some(takeover.partitions),
+                Ok(Event::KeysChanged(event)) => {
+                    self.key_changes.extend(event.changes.iter().map(|change| (*offset, change.clone())))
+                }
+                // A log can be copied without understanding its events.
+                _ => {}
+            }
+            return;
+        };
+        let (events, chain) = (record.headers.seq.saturating_sub(1), record.headers.chain);
+        let head = self.heads.entry(opening.clone()).or_insert(Head { events, chain, has_subjects: false });
+        (head.events, head.chain) = (head.events + 1, chain);
+        head.has_subjects = head.has_subjects
+            || matches!(record.event().as_deref(), Ok(Event::VisitorJoined(joined)) if joined.subject.is_some());
+    }
+}
+
+/// The same in every copy: a takeover that moved keeps the name of its tenure, not its header.
+fn fingerprint(stored: &StoredRecord) -> Hash {
+    let (mut record, mut bytes) = (stored.record.clone(), Vec::new());
+    if record.stamp().is_takeover() {
+        record.headers.tenure = named(record.headers.tenure, stored.offset);
+    }
+    wire::write(&record, &mut bytes);
+    Hash(blake3::hash(&bytes).into())
+}

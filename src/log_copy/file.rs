@@ -1,0 +1,123 @@
+//! Backup files: a log file in which every completed run ends with a trailer.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::path::Path;
+
+use serde::{Deserialize, Serialize};
+use usher_events::ids::{CommandId, Hash};
+use usher_events::time::Timestamp;
+use usher_log::Partition;
+use usher_log::copy::CopyError;
+use usher_log::embedded::{Appended, BESIDE, EmbeddedLog, Frames, FramesError};
+use usher_log::record::{Headers, Record, StoredRecord};
+use usher_log::tally::Tip;
+use uuid::Uuid;
+
+use super::Error;
+use super::state::State;
+
+pub(super) const FORMAT: u32 = 2;
+
+/// What a backup says about itself. Format 1 has none.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Manifest {
+    pub(super) format: u32,
+    pub(super) partitions: u32,
+    /// The end of the backup that it continues; empty in a full backup.
+    pub(super) base: BTreeMap<Partition, Tip>,
+}
+
+/// What one pass over a log file found.
+#[derive(Default)]
+pub(super) struct Contents {
+    /// The newest trailer. The live log of `serve` has none.
+    pub(super) trailer: Option<State>,
+    /// Where each partition begins.
+    pub(super) base: BTreeMap<Partition, Tip>,
+    /// Where each partition ends.
+    pub(super) ends: BTreeMap<Partition, u64>,
+    /// Whether records follow the newest trailer.
+    pub(super) is_open_ended: bool,
+    pub(super) damage: Option<String>,
+}
+
+impl Contents {
+    /// Reads and checks every frame. The last write to a `live` file may be under way.
+    pub(super) fn of(path: &Path, live: bool) -> Result<Self, Error> {
+        let contents = Self::read(path, live).map_err(|error| Error::File(path.to_owned(), error))?;
+        match contents.manifest() {
+            Some(manifest) if manifest.format > FORMAT => Err(Error::Newer(path.to_owned(), manifest.format)),
+            _ => Ok(contents),
+        }
+    }
+
+    pub(super) fn manifest(&self) -> Option<&Manifest> {
+        self.trailer.as_ref()?.manifest.as_ref()
+    }
+
+    fn read(path: &Path, live: bool) -> Result<Self, FramesError> {
+        let (mut frames, mut trailer) = (Frames::open(path)?, None);
+        let mut found = Self { is_open_ended: true, ..Self::default() };
+        found.damage = loop {
+            let Appended { partition, mut records } = match frames.next_append() {
+                Ok(Some(appended)) => appended,
+                Ok(None) if live => break None,
+                Ok(None) => {
+                    // A file that is still being written ends in zeros, a finished one in a trailer.
+                    let (read, size) = frames.so_far();
+                    let is_truncated = frames.is_cut()? || found.is_open_ended && read == size;
+                    break is_truncated.then(|| format!("it is truncated or damaged after byte {read}"));
+                }
+                Err(FramesError::Torn { at, later }) => break Some(tear(&mut frames, at, later)?),
+                Err(error) => return Err(error),
+            };
+            found.is_open_ended = partition != BESIDE;
+            if partition == BESIDE {
+                trailer = records.pop();
+            } else if let (Some(first), Some(last)) = (records.first(), records.last())
+                && found.ends.insert(partition, last.offset + 1).is_none()
+                && first.offset > 0
+            {
+                found.base.insert(partition, Tip::assumed_before(first));
+            }
+        };
+        let trailer = trailer.map(|stored| serde_json::from_slice(&stored.record.value)).transpose();
+        found.trailer = trailer.map_err(io::Error::other)?;
+        for (partition, tip) in found.manifest().map(|manifest| manifest.base.clone()).unwrap_or_default() {
+            found.base.insert(partition, tip);
+            found.ends.entry(partition).or_insert(tip.end);
+        }
+        Ok(found)
+    }
+}
+
+/// Describes damage in the middle of a file, and what is lost behind it.
+fn tear(frames: &mut Frames, at: u64, later: u64) -> Result<String, FramesError> {
+    let mut lost = BTreeMap::new();
+    for part in frames.behind(later)?.into_iter().filter(|part| part.partition != BESIDE) {
+        lost.entry(part.partition).or_insert((part.first, 0)).1 = part.first + u64::from(part.count) - 1;
+    }
+    let lost: String = lost
+        .iter()
+        .map(|(partition, (first, last))| format!("; partition {partition}: records {first} to {last}"))
+        .collect();
+    Ok(format!("it is damaged at byte {at}, and what follows cannot be used{lost}"))
+}
+
+pub(super) fn append_trailer(log: &EmbeddedLog, state: &State) -> Result<(), Error> {
+    let headers = Headers {
+        tenure: 0,
+        n: u64::MAX,
+        seq: 0,
+        command_id: CommandId(Uuid::nil()),
+        digest: Hash::default(),
+        actor: "copy:".into(),
+        chain: Hash::default(),
+    };
+    let value = serde_json::to_vec(state)
+        .map_err(|cause| Error::State { location: "the backup".to_owned(), cause: cause.into() })?;
+    let record = Record { key: None, value: value.into(), headers };
+    let stored = StoredRecord { offset: 0, appended_at: Timestamp::now(), record };
+    Ok(log.restore(&[Appended { partition: BESIDE, records: vec![stored] }]).map_err(CopyError::from)?)
+}
