@@ -26,6 +26,7 @@ mod process;
 mod proxy;
 mod raw_topic;
 mod readme;
+mod recovery;
 mod rehearsal;
 mod released;
 mod roles;

@@ -29,7 +29,7 @@ use crate::{raw_topic, room};
 
 /// The shop's public key, and a claim of hers until the year 2100.
 const JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg":"EdDSA","x":"iojj3XQJ8ZX9UtstPLpdcspnCb8dlBIb83SIAbQPb1w"}]}"#;
-const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZCI6ImEifQ.eyJpc3MiOiJzaG9wIiwiYXVkIjoiY2xhaW1zIiwic3ViIjoiYW5uIiwiZXhwIjo0MTAyNDQ0ODAwfQ.TQcNPejTBwxxdSMgUBDoQRSwmc7S8CQZx-50JylhlgEDYSB40_OKclUc1L0hP5DF7twhUIGF2rwChI_ZxP2YBQ";
+pub(crate) const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZCI6ImEifQ.eyJpc3MiOiJzaG9wIiwiYXVkIjoiY2xhaW1zIiwic3ViIjoiYW5uIiwiZXhwIjo0MTAyNDQ0ODAwfQ.TQcNPejTBwxxdSMgUBDoQRSwmc7S8CQZx-50JylhlgEDYSB40_OKclUc1L0hP5DF7twhUIGF2rwChI_ZxP2YBQ";
 /// Restored in this order, they hold the same log as the data directory.
 pub(crate) const BACKUPS: [&str; 2] = ["full.usher", "incremental.usher"];
 /// How long drawing a lobby and sending what waited may take.

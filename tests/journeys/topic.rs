@@ -22,13 +22,13 @@ use crate::servers::Place;
 const AT_ONCE: Duration = Duration::from_secs(2);
 
 /// Who administers the brokers.
-struct Admin<'a> {
+pub(crate) struct Admin<'a> {
     client: AdminClient<DefaultClientContext>,
     topic: &'a str,
 }
 
 impl<'a> Admin<'a> {
-    fn of(place: &'a Place) -> Self {
+    pub(crate) fn of(place: &'a Place) -> Self {
         let client = ClientConfig::new().set("bootstrap.servers", &place.brokers).create().unwrap();
         Self { client, topic: &place.topic }
     }
@@ -43,7 +43,7 @@ impl<'a> Admin<'a> {
     }
 
     /// Sets `changes` beside what is set already.
-    async fn set(&self, changes: &[(&str, &str)]) {
+    pub(crate) async fn set(&self, changes: &[(&str, &str)]) {
         let settings = self.settings().await;
         let known = settings.iter().map(|(name, value)| (name.as_str(), value.as_str()));
         let change = AlterConfig::new(ResourceSpecifier::Topic(self.topic));
@@ -51,6 +51,10 @@ impl<'a> Admin<'a> {
             known.chain(changes.iter().copied()).fold(change, |all, (name, value)| all.set(name, value));
         let altered = self.client.alter_configs([&change], &AdminOptions::new()).await.unwrap();
         assert!(altered.iter().all(Result::is_ok), "{altered:?}");
+    }
+
+    pub(crate) async fn delete_topic(&self) {
+        self.client.delete_topics(&[self.topic], &AdminOptions::new()).await.unwrap().remove(0).unwrap();
     }
 
     /// Deletes the first `count` records of a partition.

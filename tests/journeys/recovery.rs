@@ -1,0 +1,237 @@
+//! The documented backup and recovery procedures, extracted from the Markdown and executed.
+
+#[path = "../../src/inventory.rs"]
+#[allow(dead_code, reason = "only the names are compared")]
+mod inventory;
+mod keys;
+mod refusals;
+mod site;
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use self::site::{Site, blocks};
+use crate::released::{check_serve, released, unpack, unpack_serve};
+use crate::room;
+use crate::servers::Place;
+use crate::topic::Admin;
+
+const BACKUP: &str = "docs/backup.md";
+const OPERATIONS: &str = "docs/operations.md";
+
+/// Tables that `migrate` and the projector rebuild.
+const CACHE_TABLES: &str = "
+    _sqlx_migrations places stops acts log_ends rebuilds plans showings changed_seats holds bookings
+    settlements seat_steps refunds ticket_history operated archived_queues archived_tickets
+    analytics.watermarks analytics.openings analytics.plans analytics.showings analytics.visitors
+    analytics.holds analytics.sales analytics.refusals analytics.conflicts analytics.seat_events
+    analytics.plan_seats analytics.changes analytics.marks";
+
+#[tokio::test]
+async fn every_table_is_backed_up_or_a_known_cache() {
+    let _room = room::beside_others().await;
+    let mut site = Site::over(&Place::new().await);
+    site.run("usher migrate");
+    let tables =
+        site.run(r#"psql "$USHER_POSTGRES__URL" -Atc 'SELECT relid::regclass FROM pg_stat_user_tables'"#);
+    let backed_up = inventory::STATE.iter().flat_map(|item| item.tables).copied();
+    let known: BTreeSet<_> = backed_up.chain(CACHE_TABLES.split_whitespace()).collect();
+    assert_eq!(
+        tables.lines().collect::<BTreeSet<_>>(),
+        known,
+        "add a new table to src/inventory.rs or CACHE_TABLES"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_file_is_backed_up_or_a_known_cache() {
+    let _room = room::beside_others().await;
+    let (mut site, release) = (Site::new(), released().join("128acf0"));
+    // This directory has used every feature that stores something, but for a generated operator key.
+    let data = unpack_serve(&release, &site.path(""));
+    check_serve(&release, &data).await;
+    site.run("export USHER_LOG__PARTITIONS=4");
+    site.serve().await.stop().await;
+    for name in site.run("ls -A data").lines() {
+        assert!(inventory::files().any(|known| known == name), "add {name} to src/inventory.rs");
+    }
+    site.run("usher log copy --from data --to all.usher; usher log copy --from all.usher --to restored");
+    for item in inventory::STATE {
+        assert!(site.path("restored").join(item.file).exists(), "{} is not restored", item.file);
+    }
+}
+
+#[test]
+fn every_shell_block_of_the_backup_page_is_executed_below() {
+    assert_eq!(include_str!("../../docs/backup.md").matches("```sh").count(), 13);
+}
+
+#[tokio::test]
+async fn a_full_backup_restores_tickets_and_keys_and_repairs_lost_key_files() {
+    let _room = room::beside_others().await;
+    let [back_up, restore] = blocks(BACKUP, "Full backups");
+    let mut site = Site::new();
+    let usher = site.serve().await;
+    site.run(&back_up);
+    site.sell(&usher).await;
+    let backed_up = site.run(&back_up);
+    drop(usher);
+    site.run("rm -r data");
+    let restored = site.run(&restore);
+    let head = backed_up.lines().find(|line| line.contains("smoke-")).unwrap();
+    assert!(restored.contains(head) && !restored.contains("WARN"), "{restored}");
+    let usher = site.serve().await;
+    site.sell(&usher).await;
+    usher.stop().await;
+
+    let [repair] = blocks(BACKUP, "Restoring lost keys");
+    site.run("find data -mindepth 1 ! -name log.usher -delete");
+    site.run(&repair);
+    let usher = site.serve().await;
+    site.sell(&usher).await;
+}
+
+#[tokio::test]
+async fn incremental_backups_restore_in_order() {
+    let _room = room::beside_others().await;
+    let [monday, tuesday, restore] = blocks(BACKUP, "Incremental backups");
+    let mut site = Site::new();
+    let usher = site.serve().await;
+    for back_up in [monday, tuesday] {
+        site.sell(&usher).await;
+        site.run(&back_up);
+    }
+    drop(usher);
+    site.run("rm -r data");
+    site.run(&restore);
+    let usher = site.serve().await;
+    site.sell(&usher).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn backups_of_128acf0_restore_and_say_that_they_lack_the_receipt_key() {
+    let _room = room::beside_others().await;
+    let (mut site, release) = (Site::new(), released().join("128acf0"));
+    unpack(&release.join("backups.tar.gz"), &site.path(""));
+    site.run("mv full.usher monday.usher; mv incremental.usher tuesday.usher");
+    site.refuses("usher log copy --from tuesday.usher --to data", "are missing");
+    let [_, _, restore] = blocks(BACKUP, "Incremental backups");
+    assert!(site.run(&restore).contains("the copy has no receipt key"));
+    let original = tempfile::tempdir().unwrap();
+    fs::copy(unpack_serve(&release, original.path()).join("receipt.key"), site.path("data/receipt.key"))
+        .unwrap();
+    check_serve(&release, &site.path("data")).await;
+}
+
+#[tokio::test]
+async fn a_standby_and_a_torn_copy_take_over() {
+    let _room = room::beside_others().await;
+    let ([follow], [salvage]) = (blocks(BACKUP, "Continuous copies"), blocks(BACKUP, "Damaged files"));
+    let mut site = Site::new();
+    let usher = site.serve().await;
+    let mut following = site.spawn(&follow);
+    site::until("the first copy", async || following.log().contains("up to date")).await;
+    site.sell(&usher).await;
+    usher.stop().await;
+    following.stop().await;
+    site.run("rm -r data; mv standby data");
+    let usher = site.serve().await;
+    site.sell(&usher).await;
+    usher.stop().await;
+
+    // Tear the log in the takeovers of one more start.
+    let intact = fs::read(site.path("data/log.usher")).unwrap().iter().rposition(|byte| *byte != 0).unwrap();
+    site.serve().await.stop().await;
+    site.run("mv data copied-by-hand");
+    site.corrupt("copied-by-hand/log.usher", intact + 50);
+    site.refuses(&salvage.replace("--up-to-tear", ""), "damaged at byte");
+    assert!(site.run(&salvage).contains("copied only in part"));
+    let usher = site.serve().await;
+    site.sell(&usher).await;
+}
+
+#[tokio::test]
+async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
+    let _room = room::beside_others().await;
+    let [bulk, rest, back] = blocks(BACKUP, "Moving from `serve` to Kafka");
+    let (mut site, place) = (Site::new(), Place::new().await);
+    let usher = site.serve().await;
+    site.use_servers(&place);
+    site.run(&bulk);
+    site.sell(&usher).await;
+    usher.stop().await;
+    site.run(&rest);
+    site.run("rm -r data");
+    let roles = site.roles().await;
+    site.sell(&roles).await;
+    roles.stop().await;
+    site.run(&back);
+    site.run("unset USHER_RECEIPT__KEYS");
+    let usher = site.serve().await;
+    site.sell(&usher).await;
+}
+
+#[tokio::test]
+async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
+    let _room = room::beside_others().await;
+    let [back_up, restore] = blocks(BACKUP, "Backing up Kafka");
+    let place = Place::new().await;
+    let mut site = Site::over(&place);
+    site.run("usher migrate");
+    let roles = site.roles().await;
+    site.sell(&roles).await;
+    site.run(&back_up);
+    roles.doors("after-the-backup").schedule(4, 4).await;
+    let is_listed = async |roles: &site::Running| roles.doors("after-the-backup").query("", "").await.status;
+    site::until("the view to be ahead of the backup", async || is_listed(&roles).await == 200).await;
+    roles.stop().await;
+    Admin::of(&place).delete_topic().await;
+    site.run(&restore);
+    let roles = site.roles().await;
+    site.sell(&roles).await;
+    assert_eq!(is_listed(&roles).await, 404);
+
+    site.run(&back_up);
+    roles.stop().await;
+    site.use_servers(&Place::new().await);
+    site.refuses("usher log copy --from backup/usher.usher --to kafka", "usher migrate");
+    site.refuses(
+        "USHER_POSTGRES__URL= usher log copy --from backup/usher.usher --to kafka",
+        "set postgres.url",
+    );
+    site.run(&restore);
+    let roles = site.roles().await;
+    site.sell(&roles).await;
+}
+
+#[tokio::test]
+async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
+    let _room = room::beside_others().await;
+    let place = Place::new().await;
+    let mut site = Site::over(&place);
+    site.run("usher migrate");
+    let roles = site.roles().await;
+    site.sell(&roles).await;
+    let [back_up, _] = blocks(BACKUP, "Backing up Kafka");
+    site.run(&back_up);
+    Admin::of(&place).set(&[("retention.ms", "604800000")]).await;
+    crate::outages::complains(roles.command(), "topic").await;
+    let [repair] = blocks(OPERATIONS, "503 `log-endangered`");
+    site.run(&repair);
+    // Its key changes are in the log, but not in the backup.
+    site.sell(&roles).await;
+    roles.stop().await;
+
+    let ([redis], [history]) = (blocks(OPERATIONS, "Redis has lost keys"), blocks(OPERATIONS, "Upgrades"));
+    site.run(&redis);
+    site.run(&history);
+    let roles = site.roles().await;
+    site.sell(&roles).await;
+    roles.stop().await;
+
+    let [database] = blocks(OPERATIONS, "The database is lost");
+    site.replace_database();
+    site.run(&database);
+    let roles = site.roles().await;
+    site.sell(&roles).await;
+}

@@ -1,0 +1,149 @@
+//! Lost state does not weaken security, and a change of settings does not void tickets.
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use super::site::{Running, Site, blocks, until};
+use crate::crowd::Visitor;
+use crate::own_redis::free_port;
+use crate::process::{OPERATOR_KEY, Process};
+use crate::released::{CLAIM_OF_ANN, play, with_claims};
+use crate::room;
+use crate::servers::Place;
+
+async fn status(instance: &Process, key: &str) -> u16 {
+    let request = reqwest::Client::new().get(format!("{}/v1/vitals", instance.url()));
+    request.bearer_auth(key).send().await.unwrap().status().as_u16()
+}
+
+/// Revokes the operator key of the settings, and returns its successor.
+async fn replace_operator(instance: &Process) -> String {
+    let (client, keys) = (reqwest::Client::new(), format!("{}/v1/keys", instance.url()));
+    let create =
+        client.post(&keys).bearer_auth(OPERATOR_KEY).json(&json!({"name": "chief", "role": "operator"}));
+    let created: Value = create.send().await.unwrap().json().await.unwrap();
+    let chief = created["key"].as_str().unwrap();
+    assert_eq!(
+        client.delete(format!("{keys}/operator")).bearer_auth(chief).send().await.unwrap().status(),
+        200
+    );
+    chief.to_owned()
+}
+
+#[tokio::test]
+async fn a_revocation_survives_an_unreachable_and_a_new_database() {
+    let _room = room::beside_others().await;
+    let mut site = Site::over(&Place::new().await);
+    site.run("usher migrate");
+    let roles = site.roles().await;
+    let chief = replace_operator(roles.command()).await;
+    roles.stop().await;
+    assert!(site.run("usher audit keys").contains("chief revoked the key `operator`"));
+
+    let unreachable = format!("env USHER_POSTGRES__URL=postgres://127.0.0.1:{}/usher", free_port());
+    for (role, expected) in [("command", [401, 200]), ("query", [503, 503])] {
+        let mut instance = site.spawn(&format!("{unreachable} usher {role}"));
+        instance.ready().await;
+        assert_eq!(
+            [status(&instance, OPERATOR_KEY).await, status(&instance, &chief).await],
+            expected,
+            "{role}"
+        );
+        instance.stop().await;
+    }
+
+    site.replace_database();
+    site.run("usher migrate");
+    for role in ["query", "projector", "command"] {
+        let instance = site.spawn(&format!("usher {role}"));
+        instance.ready().await;
+        assert_eq!(
+            [status(&instance, OPERATOR_KEY).await, status(&instance, &chief).await],
+            [401, 200],
+            "{role}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_revocation_survives_a_lost_or_outdated_key_file() {
+    let _room = room::beside_others().await;
+    let mut site = Site::with_operator();
+    let usher = site.serve().await;
+    site.run("cp data/keys.json outdated.json");
+    let chief = replace_operator(usher.command()).await;
+    drop(usher);
+    for loss in ["rm data/keys.json", "cp outdated.json data/keys.json"] {
+        site.run(loss);
+        let usher = site.serve().await;
+        assert_eq!(
+            [status(usher.command(), OPERATOR_KEY).await, status(usher.command(), &chief).await],
+            [401, 200]
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
+    let _room = room::beside_others().await;
+    let mut site = Site::with_operator();
+    site.set(with_claims(&site.path("")));
+    let usher = site.serve().await;
+    play(|opening| usher.doors(opening)).await;
+    usher.stop().await;
+    site.run("usher log copy --from data --to backup/usher.usher; rm -r data/subjects");
+    assert!(site.run("usher log copy --from data --to late.usher").contains("no subject key"));
+    let join = async |usher: &Running| {
+        let (doors, path) = (usher.doors("claims"), format!("/tickets/{}", Visitor::new().ticket));
+        doors
+            .once(&doors.commands[0], Method::PUT, &path, "", Some(json!({"claim": CLAIM_OF_ANN})))
+            .await
+            .unwrap()
+    };
+    let usher = site.serve().await;
+    assert_eq!(join(&usher).await.body["type"], "urn:usher:problem:claims-unavailable");
+    usher.stop().await;
+
+    // A routine backup after the loss must not make the backup lose the key too.
+    site.run("usher log copy --from data --to backup/usher.usher");
+    let [repair] = blocks(super::BACKUP, "Restoring lost keys");
+    site.run(&repair);
+    assert_eq!(join(&site.serve().await).await.status, 201);
+    site.run("grep -q TicketMoved data/log.usher");
+}
+
+#[tokio::test]
+async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed() {
+    let _room = room::beside_others().await;
+    let mut site = Site::with_operator();
+    // The generated key, then two configured ones that share an id.
+    for letter in ["a", "b"] {
+        let usher = site.serve().await;
+        site.sell(&usher).await;
+        site.set((
+            "USHER_RECEIPT__KEYS".to_owned(),
+            format!(r#"[{{id = "first", secret = "{}A"}}]"#, letter.repeat(42)),
+        ));
+    }
+    let usher = site.serve().await;
+    site.sell(&usher).await;
+    let sales = [0, 1, 2].map(|sale| -> Value {
+        serde_json::from_slice(&std::fs::read(site.path(&format!("sale-{sale}.json"))).unwrap()).unwrap()
+    });
+    std::fs::write(site.path("receipt"), sales[1]["used"]["receipt"].as_str().unwrap()).unwrap();
+    site.run("usher audit receipt receipt");
+
+    let [remove] = blocks("docs/keys.md", "Signing keys");
+    site.run(&format!("LEAKED_ID=first\n{remove}"));
+    let is_recognised = async |sale: &Value| {
+        let doors = usher.doors(sale["used"]["opening"].as_str().unwrap());
+        let (path, code) = (format!("/check-ins/{}", Uuid::new_v4()), json!({"code": sale["used"]["code"]}));
+        doors.command(Method::PUT, &path, OPERATOR_KEY, Some(code)).await.body["type"]
+            == "urn:usher:problem:already-in"
+    };
+    until("the removed key to be refused", async || !is_recognised(&sales[1]).await).await;
+    assert!(is_recognised(&sales[0]).await && is_recognised(&sales[2]).await);
+    usher.stop().await;
+    site.refuses("usher signing-keys remove first", "is in use");
+}

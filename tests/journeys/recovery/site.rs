@@ -1,0 +1,192 @@
+//! An operator's shell: a working directory, `usher` on the path, and exported settings that persist.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use crate::crowd::Doors;
+use crate::process::{OPERATOR_KEY, Process};
+use crate::servers::Place;
+use crate::smoke::{Smoke, Target};
+
+/// The shell blocks under a heading, which must have exactly `N`.
+pub(super) fn blocks<const N: usize>(page: &str, heading: &str) -> [String; N] {
+    let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).unwrap();
+    let (_, rest) = page.split_once(&format!("# {heading}\n")).expect(heading);
+    let section = rest.split("\n##").next().unwrap();
+    let blocks =
+        section.split("```sh\n").skip(1).map(|block| block.split_once("\n```").unwrap().0.to_owned());
+    blocks.collect::<Vec<_>>().try_into().expect(heading)
+}
+
+pub(super) async fn until(what: &str, holds: impl AsyncFn() -> bool) {
+    let deadline = Instant::now() + Duration::from_secs(120);
+    while !holds().await {
+        assert!(Instant::now() < deadline, "timed out waiting for {what}");
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// `serve`, or the three roles.
+pub(super) struct Running {
+    processes: Vec<Process>,
+    log: String,
+}
+
+impl Running {
+    pub(super) fn command(&self) -> &Process {
+        &self.processes[0]
+    }
+
+    pub(super) fn doors(&self, opening: &str) -> Doors {
+        Doors::new(vec![self.command().url()], self.processes.last().unwrap().url(), opening)
+    }
+
+    pub(super) async fn stop(mut self) {
+        futures::future::join_all(self.processes.iter_mut().map(Process::stop)).await;
+    }
+}
+
+pub(super) struct Site {
+    dir: tempfile::TempDir,
+    settings: BTreeMap<String, String>,
+    operator_key: String,
+    smoke: Smoke,
+    sales: usize,
+}
+
+impl Site {
+    /// Default settings, plus a shop.
+    pub(super) fn new() -> Self {
+        let (dir, smoke) = (tempfile::tempdir().unwrap(), Smoke::new());
+        Self {
+            dir,
+            settings: smoke.settings().into(),
+            operator_key: OPERATOR_KEY.to_owned(),
+            smoke,
+            sales: 0,
+        }
+    }
+
+    pub(super) fn with_operator() -> Self {
+        let mut site = Self::new();
+        site.set(("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned()));
+        site
+    }
+
+    /// The settings that the roles require.
+    pub(super) fn over(place: &Place) -> Self {
+        let mut site = Self::new();
+        site.settings.extend(place.environment.iter().cloned());
+        site.run(r#"unset USHER_LOG__PARTITIONS; export USHER_RECEIPT__KEYS="[$(usher key receipt)]""#);
+        site
+    }
+
+    pub(super) fn set(&mut self, (name, value): (String, String)) {
+        self.settings.insert(name, value);
+    }
+
+    pub(super) fn use_servers(&mut self, place: &Place) {
+        let is_server =
+            |name: &str| ["KAFKA", "REDIS", "POSTGRES"].iter().any(|server| name.contains(server));
+        self.settings.extend(place.environment.iter().filter(|(name, _)| is_server(name)).cloned());
+    }
+
+    pub(super) fn replace_database(&mut self) {
+        self.run(
+            r#"url=$USHER_POSTGRES__URL; psql "${url%/*}/postgres" -v ON_ERROR_STOP=1 \
+            -c "DROP DATABASE ${url##*/} WITH (FORCE)" -c "CREATE DATABASE ${url##*/}""#,
+        );
+    }
+
+    pub(super) fn path(&self, name: &str) -> PathBuf {
+        self.dir.path().join(name)
+    }
+
+    pub(super) fn corrupt(&self, file: &str, at: usize) {
+        let mut bytes = fs::read(self.path(file)).unwrap();
+        bytes[at] ^= 1;
+        fs::write(self.path(file), bytes).unwrap();
+    }
+
+    fn environment(&self) -> Vec<(String, String)> {
+        let binaries = Path::new(env!("CARGO_BIN_EXE_usher")).parent().unwrap().display();
+        let path = ("PATH".to_owned(), format!("{binaries}:{}", std::env::var("PATH").unwrap()));
+        self.settings.clone().into_iter().chain([path]).collect()
+    }
+
+    /// Runs shell lines. Returns their output, as an error if they failed.
+    fn shell(&mut self, lines: &str) -> Result<String, String> {
+        let script = format!("{{\n{lines}\n}} >&2\nenv");
+        let mut bash = Command::new("bash");
+        bash.args(["-euo", "pipefail", "-c", &script]).current_dir(&self.dir).env_clear();
+        let output = bash.envs(self.environment()).output().unwrap();
+        let [exported, printed] = [output.stdout, output.stderr].map(|text| String::from_utf8(text).unwrap());
+        if !output.status.success() {
+            return Err(printed);
+        }
+        let settings = exported
+            .lines()
+            .filter(|line| line.starts_with("USHER_"))
+            .filter_map(|line| line.split_once('='));
+        self.settings = settings.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        Ok(printed)
+    }
+
+    pub(super) fn run(&mut self, lines: &str) -> String {
+        self.shell(lines).unwrap_or_else(|printed| panic!("{lines}\n{printed}"))
+    }
+
+    /// The command must fail, name the cause, and leave every file as it was.
+    pub(super) fn refuses(&mut self, command: &str, cause: &str) {
+        let files = "find . -print -type f -exec cksum {} + | sort";
+        let before = self.run(files);
+        let printed = self.shell(command).expect_err(command);
+        assert!(printed.contains(cause), "{command}: expected `{cause}` in {printed}");
+        assert_eq!(self.run(files), before, "{command}");
+    }
+
+    pub(super) fn spawn(&self, command: &str) -> Process {
+        let script = format!("cd '{}' && exec {command}", self.dir.path().display());
+        Process::start_other("bash", &["-c", &script], &self.environment())
+    }
+
+    pub(super) async fn serve(&mut self) -> Running {
+        let usher = self.spawn("usher serve");
+        usher.ready().await;
+        // Only the first generated key counts: a restore must not lead to another.
+        if let Some(key) = usher.log().split_whitespace().find(|word| word.starts_with("usher_op_")) {
+            assert_eq!(std::mem::replace(&mut self.operator_key, key.to_owned()), OPERATOR_KEY);
+        }
+        Running { processes: vec![usher], log: self.path("data").display().to_string() }
+    }
+
+    pub(super) async fn roles(&self) -> Running {
+        let processes =
+            Vec::from(["command", "projector", "query"].map(|role| self.spawn(&format!("usher {role}"))));
+        for role in &processes {
+            role.ready().await;
+        }
+        Running { processes, log: "kafka".to_owned() }
+    }
+
+    /// Checks the QR codes, receipts and keys of all earlier sales, then runs the smoke test.
+    pub(super) async fn sell(&mut self, running: &Running) {
+        let option = |name, sale| format!("--{name}={}", self.path(&format!("sale-{sale}.json")).display());
+        let options: Vec<_> =
+            (0..self.sales).map(|sale| option("verify", sale)).chain([option("save", self.sales)]).collect();
+        let mut environment = self.environment();
+        environment.push(("USHER_AUTH__OPERATOR_KEY".to_owned(), self.operator_key.clone()));
+        let doors = running.doors("");
+        let target = Target {
+            queries: &doors.query,
+            commands: &doors.commands[0],
+            log: &running.log,
+            environment: &environment,
+        };
+        self.smoke.passes(target, &options.iter().map(String::as_str).collect::<Vec<_>>()).await;
+        self.sales += 1;
+    }
+}
