@@ -5,12 +5,15 @@ workflow:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 
 check:
-  image: rust:1.95-bookworm
+  # oxlint needs Node 20.19, which Debian has from trixie on.
+  image: rust:1.95.0-trixie
   timeout: 90 minutes
   variables:
     CARGO_HOME: $CI_PROJECT_DIR/.cargo-home
     # The checks ask git which files there are.
     GIT_STRATEGY: clone
+    # Fail if a check cannot run.
+    CI_STRICT: "1"
   cache:
     key: cargo-$CI_COMMIT_REF_SLUG
     fallback_keys: [cargo-$CI_DEFAULT_BRANCH]

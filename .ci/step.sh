@@ -1,11 +1,27 @@
 # shellcheck shell=bash
-# For the scripts beside it: they run in the project's folder, and say how long each step took.
+# Shared by the scripts in .ci/: changes to the repository root, times steps and installs tools.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+CI_TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/usher-ci
 
 step() {
   local since=$SECONDS
   printf '\n==> %s\n' "$*"
   "$@"
   printf '==> done after %s s\n' $((SECONDS - since))
+}
+
+# Reports a check that needs an unreachable service. `.ci/run` repeats these at the end. With CI_STRICT set, it fails.
+skipped() {
+  echo "==> NOT CHECKED: $*" | tee -a "${CI_SKIPPED:-/dev/null}" >&2
+  [[ -z ${CI_STRICT:-} ]]
+}
+
+# use_prebuilt NAME VERSION: puts a program on PATH, installing it from conda-forge if it is missing.
+use_prebuilt() {
+  local prefix=$CI_TOOLS/$1-$2
+  PATH=$PATH:$prefix/bin
+  command -v "$1" >/dev/null && return
+  command -v micromamba >/dev/null && micromamba create --quiet --yes --prefix "$prefix" --channel conda-forge "$1=$2"
 }

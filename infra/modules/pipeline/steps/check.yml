@@ -10,4 +10,4 @@ phases:
       - unzip -qd /usr/local/bin /tmp/terraform.zip terraform
   build:
     commands:
-      - CI=true .ci/run
+      - CI=true CI_STRICT=1 .ci/run
