@@ -43,9 +43,7 @@ impl<S: Send + Sync, T: DeserializeOwned, const MAX: usize> FromRequest<S> for J
 pub async fn read(body: Body, max: usize) -> Result<Bytes, Problem> {
     let read = Limited::new(body, max).collect().await;
     read.map(|body| body.to_bytes()).map_err(|fault| match fault.downcast::<LengthLimitError>() {
-        Ok(_) => {
-            Problem::new(StatusCode::PAYLOAD_TOO_LARGE, "too-large", "The body is larger than this takes")
-        }
+        Ok(_) => Problem::new(StatusCode::PAYLOAD_TOO_LARGE, "too-large", "Request body too large"),
         Err(_) => Problem::malformed("the body ended early"),
     })
 }

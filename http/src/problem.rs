@@ -15,7 +15,7 @@ pub const TYPE_PREFIX: &str = "urn:usher:problem:";
 #[derive(Debug, Clone, PartialEq, Serialize, utoipa::ToSchema)]
 #[schema(example = json!({
     "type": "urn:usher:problem:not-found",
-    "title": "There is no such resource",
+    "title": "Resource not found",
     "status": 404,
     "detail": "there is no such ticket, as of this answer",
     "as_of": "3.1042"
@@ -108,42 +108,41 @@ impl Problem {
 
     /// 400: the request cannot be understood.
     pub fn malformed(detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::BAD_REQUEST, "malformed", "The request cannot be understood").detail(detail)
+        Self::new(StatusCode::BAD_REQUEST, "malformed", "Malformed request").detail(detail)
     }
 
     /// 422: `field` has a value that cannot be.
     pub fn invalid(field: &str, detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid", "A field has a value that cannot be")
+        Self::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid", "Invalid field value")
             .detail(detail)
             .with("field", field)
     }
 
     /// 401: who calls is not known.
     pub fn unauthorized(detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::UNAUTHORIZED, "unauthorized", "A key or a visitor's secret is needed")
-            .detail(detail)
+        Self::new(StatusCode::UNAUTHORIZED, "unauthorized", "Authentication required").detail(detail)
     }
 
     /// 403: who calls may not do this.
     pub fn forbidden(detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::FORBIDDEN, "forbidden", "This is not yours to do").detail(detail)
+        Self::new(StatusCode::FORBIDDEN, "forbidden", "Permission denied").detail(detail)
     }
 
     /// 404: there is no such resource.
     pub fn not_found(detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::NOT_FOUND, "not-found", "There is no such resource").detail(detail)
+        Self::new(StatusCode::NOT_FOUND, "not-found", "Resource not found").detail(detail)
     }
 
     /// 503: something this needs is away; `kind` says what.
     pub fn unavailable(kind: &'static str, detail: impl Into<String>) -> Self {
-        Self::new(StatusCode::SERVICE_UNAVAILABLE, kind, "This cannot be answered now")
+        Self::new(StatusCode::SERVICE_UNAVAILABLE, kind, "Service temporarily unavailable")
             .detail(detail)
             .retry_after(Duration::from_secs(2))
     }
 
     /// 500: a fault of ours; `detail` goes to the log, not to the caller.
     pub fn internal(detail: impl std::fmt::Display) -> Self {
-        let problem = Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "A fault of ours");
+        let problem = Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", "Internal server error");
         Self { fault: Some(Fault(detail.to_string().into())), ..problem }
     }
 }
@@ -180,12 +179,12 @@ mod tests {
 
     #[test]
     fn a_problem_shows_its_type_status_and_facts() {
-        let problem = Problem::new(StatusCode::CONFLICT, "seats-taken", "Not every seat is free")
+        let problem = Problem::new(StatusCode::CONFLICT, "seats-taken", "Some seats are unavailable")
             .with("seats", [serde_json::json!({"seat": "G7", "why": "held"})]);
         insta::assert_json_snapshot!(problem, @r#"
         {
           "type": "urn:usher:problem:seats-taken",
-          "title": "Not every seat is free",
+          "title": "Some seats are unavailable",
           "status": 409,
           "seats": [
             {

@@ -29,11 +29,7 @@ pub fn layered(router: Router, timeout: Duration, gate: Gate, origins: &Origins)
     router
         .fallback(|| async { Problem::not_found("there is no such route") })
         .method_not_allowed_fallback(|| async {
-            Problem::new(
-                StatusCode::METHOD_NOT_ALLOWED,
-                "method-not-allowed",
-                "This route has no such method",
-            )
+            Problem::new(StatusCode::METHOD_NOT_ALLOWED, "method-not-allowed", "Method not allowed")
         })
         // One layer for the router, since each costs an allocation for a request.
         .layer((origins::public(), option_layer(origins.layer()), Around::new(timeout, gate)))

@@ -95,58 +95,56 @@ pub(super) fn of_refusal(refusal: &Refusal) -> Problem {
 
 fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
     match refusal {
-        Refusal::UnknownOpening => (StatusCode::NOT_FOUND, "There is no such opening"),
+        Refusal::UnknownOpening => (StatusCode::NOT_FOUND, "Opening not found"),
         Refusal::Archived { .. } => (StatusCode::GONE, "The opening is archived"),
-        Refusal::UnknownPlan => (StatusCode::NOT_FOUND, "There is no such plan"),
-        Refusal::UnknownShowing { .. } => (StatusCode::NOT_FOUND, "There is no such showing"),
-        Refusal::SaleOver { .. } => (StatusCode::CONFLICT, "The showing is not sold any more"),
-        Refusal::UnknownSeats { .. } => (StatusCode::UNPROCESSABLE_ENTITY, "There are no such seats"),
-        Refusal::UnknownTicket => (StatusCode::NOT_FOUND, "There is no such ticket"),
-        Refusal::UnknownHold => (StatusCode::NOT_FOUND, "There is no such hold"),
-        Refusal::UnknownBooking => (StatusCode::NOT_FOUND, "There is no such booking"),
-        Refusal::UnknownRefund => (StatusCode::NOT_FOUND, "There is no such refund"),
+        Refusal::UnknownPlan => (StatusCode::NOT_FOUND, "Plan not found"),
+        Refusal::UnknownShowing { .. } => (StatusCode::NOT_FOUND, "Showing not found"),
+        Refusal::SaleOver { .. } => (StatusCode::CONFLICT, "The showing is no longer on sale"),
+        Refusal::UnknownSeats { .. } => (StatusCode::UNPROCESSABLE_ENTITY, "Unknown seats"),
+        Refusal::UnknownTicket => (StatusCode::NOT_FOUND, "Ticket not found"),
+        Refusal::UnknownHold => (StatusCode::NOT_FOUND, "Hold not found"),
+        Refusal::UnknownBooking => (StatusCode::NOT_FOUND, "Booking not found"),
+        Refusal::UnknownRefund => (StatusCode::NOT_FOUND, "Refund not found"),
         Refusal::BookingCancelled => (StatusCode::CONFLICT, "The booking was cancelled"),
-        Refusal::AlreadyIn { .. } => (StatusCode::CONFLICT, "The guests are in already"),
+        Refusal::AlreadyIn { .. } => (StatusCode::CONFLICT, "Already checked in"),
         Refusal::OtherShowing { .. } => (StatusCode::CONFLICT, "The booking is for another showing"),
-        Refusal::HallInUse { .. } => (StatusCode::CONFLICT, "The hall's seats are on tickets"),
-        Refusal::Invalid { .. } => (StatusCode::UNPROCESSABLE_ENTITY, "A field has a value that cannot be"),
-        Refusal::IdReused => (StatusCode::UNPROCESSABLE_ENTITY, "The id came with other content before"),
+        Refusal::HallInUse { .. } => (StatusCode::CONFLICT, "The seating plan is in use"),
+        Refusal::Invalid { .. } => (StatusCode::UNPROCESSABLE_ENTITY, "Invalid field value"),
+        Refusal::IdReused => (StatusCode::UNPROCESSABLE_ENTITY, "Id reused with different content"),
         Refusal::IdInUse => (StatusCode::CONFLICT, "The id is in use"),
         Refusal::WrongState { .. } => (StatusCode::CONFLICT, "The opening's state does not allow this"),
         Refusal::LobbyClosed => (StatusCode::CONFLICT, "The lobby is closed"),
-        Refusal::NoBeacon => (StatusCode::CONFLICT, "The draw takes no beacon"),
-        Refusal::ClaimNeeded => (StatusCode::FORBIDDEN, "An entry claim is needed"),
+        Refusal::NoBeacon => (StatusCode::CONFLICT, "The draw does not use a beacon"),
+        Refusal::ClaimNeeded => (StatusCode::FORBIDDEN, "Entry claim required"),
         Refusal::InsideElsewhere => (StatusCode::CONFLICT, "The person is inside with another ticket"),
-        Refusal::AlreadyServed { .. } => (StatusCode::CONFLICT, "The person had their turn"),
+        Refusal::AlreadyServed { .. } => (StatusCode::CONFLICT, "The person already had their turn"),
         Refusal::TooManyTickets { .. } => (StatusCode::CONFLICT, "The person has had too many tickets"),
         Refusal::Full { .. } => (StatusCode::CONFLICT, "The opening is full"),
         Refusal::NotYourTurn { .. } => (StatusCode::FORBIDDEN, "It is not this visitor's turn"),
-        Refusal::Gone { .. } => (StatusCode::GONE, "The place is used up"),
+        Refusal::Gone { .. } => (StatusCode::GONE, "The queue ticket is no longer active"),
         Refusal::NotInside { .. } => (StatusCode::FORBIDDEN, "The visitor is not in the seat window"),
         Refusal::NothingToAdmit { .. } => (StatusCode::CONFLICT, "Nobody can be admitted now"),
-        Refusal::SeatsTaken { .. } => (StatusCode::CONFLICT, "Not every seat is free"),
-        Refusal::PlaceRule { .. } => (StatusCode::CONFLICT, "A rule about seats does not allow this"),
-        Refusal::NoSuchChoice { .. } => (StatusCode::CONFLICT, "No free seats are as they were asked for"),
-        Refusal::TooManySeats { .. } => (StatusCode::CONFLICT, "More seats than one visitor may have"),
-        Refusal::TooLateToHold { .. } => (StatusCode::CONFLICT, "The visit's time for new holds is over"),
-        Refusal::TooManyChoices { .. } => (StatusCode::CONFLICT, "Seats were chosen too often"),
-        Refusal::PaymentUnderWay { .. } => (StatusCode::CONFLICT, "The hold's seats are being paid for"),
-        Refusal::HoldOver { .. } => (StatusCode::CONFLICT, "The hold is over"),
+        Refusal::SeatsTaken { .. } => (StatusCode::CONFLICT, "Some seats are unavailable"),
+        Refusal::PlaceRule { .. } => (StatusCode::CONFLICT, "Seat rule violated"),
+        Refusal::NoSuchChoice { .. } => (StatusCode::CONFLICT, "No free seats match the request"),
+        Refusal::TooManySeats { .. } => (StatusCode::CONFLICT, "Per-visitor seat limit exceeded"),
+        Refusal::TooLateToHold { .. } => (StatusCode::CONFLICT, "The deadline for new holds has passed"),
+        Refusal::TooManyChoices { .. } => (StatusCode::CONFLICT, "Too many seat selections"),
+        Refusal::PaymentUnderWay { .. } => (StatusCode::CONFLICT, "Payment in progress"),
+        Refusal::HoldOver { .. } => (StatusCode::CONFLICT, "The hold has ended"),
         Refusal::HoldBooked { .. } => (StatusCode::CONFLICT, "The hold is booked"),
-        Refusal::NoMoreExtensions { .. } => (StatusCode::CONFLICT, "No hold can be extended again"),
-        Refusal::MerchantConfirms => (StatusCode::FORBIDDEN, "The merchant confirms"),
-        Refusal::MerchantCancels { .. } => (StatusCode::FORBIDDEN, "The merchant cancels"),
+        Refusal::NoMoreExtensions { .. } => (StatusCode::CONFLICT, "Hold extension limit reached"),
+        Refusal::MerchantConfirms => (StatusCode::FORBIDDEN, "Merchant confirmation required"),
+        Refusal::MerchantCancels { .. } => (StatusCode::FORBIDDEN, "Merchant cancellation required"),
         Refusal::TooLarge { .. } => (StatusCode::PAYLOAD_TOO_LARGE, "The request is too large"),
-        Refusal::OlderInstances => {
-            (StatusCode::SERVICE_UNAVAILABLE, "This cannot be done during the upgrade")
-        }
-        Refusal::WrongSeed | Refusal::NotDue => (StatusCode::CONFLICT, "This cannot be decided now"),
+        Refusal::OlderInstances => (StatusCode::SERVICE_UNAVAILABLE, "Unavailable during the upgrade"),
+        Refusal::WrongSeed | Refusal::NotDue => (StatusCode::CONFLICT, "The command cannot be processed now"),
     }
 }
 
 /// A payment that became no booking: the money must go back.
 pub(super) fn refund_due(refund: &Resource, as_of: AsOf) -> Problem {
-    let problem = Problem::new(StatusCode::CONFLICT, "refund-due", "The payment cannot become a booking");
+    let problem = Problem::new(StatusCode::CONFLICT, "refund-due", "Booking failed, refund due");
     let problem = problem.with("as_of", as_of);
     match refund {
         Resource::Refund { booking, hold, payment_reference, reason } => problem
@@ -189,17 +187,15 @@ pub(super) fn claim_refused(refused: ClaimRefused) -> Problem {
     if refused == ClaimRefused::KeysUnreadable {
         return claims_unavailable();
     }
-    Problem::new(StatusCode::FORBIDDEN, "claim-refused", "The entry claim is not taken")
+    Problem::new(StatusCode::FORBIDDEN, "claim-refused", "Entry claim rejected")
         .with("reason", refused.to_string())
 }
 
 /// A person whom nobody can name any more, or now.
 pub(super) fn no_subject(missing: NoSubject) -> Problem {
     match missing {
-        NoSubject::Destroyed => {
-            Problem::new(StatusCode::GONE, "subjects-destroyed", "The opening knows nobody any more")
-                .detail("what tells its visitors apart was destroyed; nobody joins with a claim any more")
-        }
+        NoSubject::Destroyed => Problem::new(StatusCode::GONE, "subjects-destroyed", "Subject key destroyed")
+            .detail("what tells its visitors apart was destroyed; nobody joins with a claim any more"),
         NoSubject::Missing => claims_unavailable()
             .detail("the opening's subject key is missing; the operator must restore it from a backup"),
         NoSubject::Store(fault) => {

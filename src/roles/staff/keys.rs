@@ -90,10 +90,10 @@ fn create(register: &mut Register, key: KeyConfig, keys: &Keys, by: &KeyConfig) 
     ensure_valid(register, by)?;
     // The log knows staff by these names alone.
     if all(register, keys).any(|(known, _)| known.name == key.name) {
-        return Err(Problem::new(StatusCode::CONFLICT, "name-taken", "Another key has or had this name"));
+        return Err(Problem::new(StatusCode::CONFLICT, "name-taken", "Key name already used"));
     }
     let (created, revoked) = (register.created(), register.revoked());
-    let too_many = Problem::new(StatusCode::CONFLICT, "too-many-keys", "There are too many keys");
+    let too_many = Problem::new(StatusCode::CONFLICT, "too-many-keys", "Too many keys");
     if created.len() >= MAX_CREATED {
         return Err(
             too_many.detail(format!("at most {MAX_CREATED} can ever be created: add keys to `auth.keys`"))

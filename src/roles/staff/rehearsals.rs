@@ -98,7 +98,7 @@ async fn rehearse(
     let visitors = within("visitors", body.visitors.unwrap_or(200), 1, MOST_VISITORS)?;
     let seconds = within("seconds", body.seconds.unwrap_or(60), 5, MOST_SECONDS)?;
     let turn = turn.try_lock_owned().map_err(|_| {
-        Problem::new(StatusCode::CONFLICT, "rehearsal-running", "Another rehearsal is being played")
+        Problem::new(StatusCode::CONFLICT, "rehearsal-running", "Another rehearsal is running")
     })?;
     let starting = tokio::task::spawn_blocking(move || {
         let draft = Draft::parse(body.opening.get()).map_err(|why| Problem::invalid("opening", why))?;

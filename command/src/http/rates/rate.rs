@@ -107,7 +107,7 @@ impl<C: Clock> Rate<C> {
 
     fn refusal(&self, wait: Duration) -> Problem {
         let later = Duration::from_secs(u64::from(rand::random::<u32>()) % (self.spread_s + 1));
-        Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-joins", "More joins than are taken")
+        Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-joins", "Join rate limit exceeded")
             .detail(format!(
                 "more than the limit for one {}; joining later costs a place only once the opening is open",
                 self.name
