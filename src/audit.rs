@@ -32,58 +32,57 @@ const FAILED: u8 = 2;
 /// The log could not be read.
 const NO_LOG: u8 = 3;
 
-/// What is asked of a log.
+/// Audit subcommands.
 #[derive(Debug, Subcommand)]
 pub(crate) enum AuditAct {
-    /// Checks every rule.
+    /// Verify the log against every rule.
     ///
-    /// Ends with 0 when every rule held, 1 when one was broken, 2 when it could not
-    /// be done as asked for, and 3 when the log could not be read.
+    /// Exit codes: 0 if every rule held, 1 if a rule was violated, 2 if the command could not run as requested, 3
+    /// if the log could not be read.
     Check(check::Options),
-    /// Makes one page to hand over: what was promised, what happened, what proves it.
+    /// Generate a single-page audit report: the guarantees, what happened, and the evidence.
     ///
-    /// Ends as `check` does. The same log, position, language and time zone give the
-    /// same bytes.
+    /// Exit codes are the same as for `check`. The same log, position, language and time zone produce
+    /// byte-identical output.
     Report(report::Options),
-    /// Judges the log while it is written, from its beginning on, until told to stop.
+    /// Verify the log from its start, then follow new records until stopped.
     ///
-    /// /metrics counts what broke, and each break is an error in the log. Ends with 1 if
-    /// there was one.
+    /// Each violation is counted at /metrics and logged as an error. Exits with 1 if there was a violation.
     Watch(watch::Options),
-    /// Says whether the log kept what a visitor's receipt promises.
+    /// Verify a visitor's receipt against the log.
     ///
-    /// Ends as `check` does.
+    /// Exit codes are the same as for `check`.
     Receipt(receipt::Options),
-    /// Tells what happened to a ticket, a seat or a payment, and why.
+    /// Explain what happened to a queue ticket, a seat or a payment, and why.
     Why(why::Options),
-    /// Plays an opening again under other rules, with the same visitors.
+    /// Replay an opening with the same visitors and a different policy.
     WhatIf(what_if::Options),
     /// List who created, revoked or removed which key, and when.
     Keys(keys::Options),
 }
 
-/// Which log.
+/// The log to read.
 #[derive(Debug, Args)]
 pub(crate) struct Source {
-    /// Where the log is: `serve`'s data directory, a file whose name ends in `.usher`,
-    /// `kafka` as configured, or `kafka:FILE` with the settings in FILE. Usually `kafka`
-    /// if brokers are configured, else the configured data directory.
+    /// Log location: the data directory of `serve`, a `.usher` file, `kafka` for the configured brokers, or
+    /// `kafka:FILE` to use the settings in FILE. Defaults to `kafka` if brokers are configured, otherwise to the
+    /// configured data directory.
     #[arg(long, value_name = "PLACE")]
     log: Option<Place>,
-    /// Only what is before this position, as answers and reports name it.
+    /// Read only records before this log position, as given in responses and reports.
     #[arg(long, value_name = "POSITION")]
     as_of: Option<AsOf>,
 }
 
-/// Which opening, and how times are told.
+/// The opening to read, and the time zone of the output.
 #[derive(Debug, Args)]
 pub(crate) struct OfOpening {
     #[command(flatten)]
     source: Source,
-    /// Which opening.
+    /// Opening id.
     #[arg(long, value_name = "ID")]
     opening: OpeningId,
-    /// In which time zone times are told, e.g. `Asia/Seoul`.
+    /// Time zone for displayed times, e.g. `Asia/Seoul`.
     #[arg(long, value_name = "ZONE", default_value = "UTC", value_parser = Clock::new)]
     pub(crate) time_zone: Clock,
 }

@@ -20,12 +20,12 @@ use crate::shutdown::Shutdown;
 use crate::verify_draw::VerifyDraw;
 use crate::{cores, export, logging, rehearse, roles};
 
-/// Takes a crowd from "tickets open at 20:00" to "you have seats G7 and G8":
-/// fairly, without selling a seat twice, and so that anyone can check it.
+/// Waiting room and seat reservation for ticket onsales: a fair queue, no double bookings, and results that anyone
+/// can verify.
 #[derive(Debug, Parser)]
 #[command(version, about)]
 pub(crate) struct Cli {
-    /// A settings file; `usher settings` prints the commented defaults.
+    /// Settings file. `usher settings` prints the commented defaults.
     #[arg(long, global = true, value_name = "FILE")]
     config: Option<PathBuf>,
     #[command(subcommand)]
@@ -34,63 +34,61 @@ pub(crate) struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Role {
-    /// Everything in one process: embedded log, views in memory.
+    /// Run all roles in one process, with an embedded log and in-memory views.
     Serve {
-        /// Add a sample opening that opens in half a minute.
+        /// Add a sample opening that opens in 30 seconds.
         #[arg(long)]
         sample: bool,
     },
-    /// Decides commands, over Kafka.
+    /// Run the command role: process commands and append events to Kafka.
     Command {
-        /// Add a sample opening that opens in half a minute, as soon as this
-        /// instance decides everything.
+        /// Add a sample opening that opens in 30 seconds, once this instance owns all partitions.
         #[arg(long)]
         sample: bool,
     },
-    /// Keeps the views in Redis and Postgres up to date with the log.
+    /// Run the projector role: update the views in Redis and Postgres from the log.
     Projector(Projector),
-    /// Answers queries from Redis and Postgres.
+    /// Run the query role: serve queries from Redis and Postgres.
     Query,
-    /// Makes the topics and brings the database's tables up to date.
+    /// Create the Kafka topics and apply database migrations.
     Migrate {
-        /// Also sets what is wrong with the settings of the log's topic to what
-        /// the log needs. Everything else that was set for it stays.
+        /// Also correct the log topic's settings that differ from what the log requires. Its other settings are
+        /// preserved.
         #[arg(long)]
         repair: bool,
-        /// Also makes a role that reads the analysts' views and nothing else.
+        /// Also create a database role that can only read the analytics views.
         #[arg(long, value_name = "ROLE", num_args = 0..=1, default_missing_value = ANALYST)]
         analyst: Option<String>,
     },
-    /// Plays a whole opening with many visitors, and judges it from the log.
+    /// Simulate a whole opening with many visitors, and audit its log.
     ///
-    /// Ends with 0 when every rule held, 1 when one was broken, 2 when it
-    /// could not be played, and 3 when the log could not be read. Keys come
-    /// from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
+    /// Exit codes: 0 if every rule held, 1 if a rule was violated, 2 if the rehearsal could not run, 3 if the log
+    /// could not be read. API keys come from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
     Rehearse(Box<rehearse::Options>),
-    /// Checks openings from their log alone, and says why things went as they did.
+    /// Verify openings and explain their outcomes, using only the log.
     ///
-    /// Needs no right to write, and changes nothing; usher may go on meanwhile.
+    /// Read-only: needs no write access, and is safe to run while usher is running.
     Audit {
         #[command(subcommand)]
         act: Box<AuditAct>,
     },
-    /// Writes an opening as tables, for spreadsheets and analysts: docs/analytics.md.
+    /// Export an opening as tables for spreadsheets and analysis (see docs/analytics.md).
     Export(Box<export::Options>),
-    /// Makes a key: prints it, and what to configure.
+    /// Generate a key, and print it with the settings to configure.
     Key {
-        /// What the key is for.
+        /// Key type.
         kind: KeyKind,
     },
-    /// Checks a draw from what was published of it, and from nothing else.
+    /// Verify a draw using only its published data.
     VerifyDraw(VerifyDraw),
-    /// Looks at seating plans.
+    /// Validate and preview seating plans.
     Plan(PlanCommand),
-    /// Copies logs: backups, and moves to other servers.
+    /// Copy logs, for backups and for migration to other servers.
     Log {
         #[command(subcommand)]
         act: LogAct,
     },
-    /// Looks after the keys that tell visitors with claims apart.
+    /// List or destroy the per-opening pseudonymisation keys for entry claims.
     Subjects {
         #[command(subcommand)]
         act: SubjectsAct,
@@ -100,9 +98,9 @@ enum Role {
         #[command(subcommand)]
         act: SigningKeysAct,
     },
-    /// Prints the commented default settings.
+    /// Print the commented default settings.
     Settings,
-    /// Prints a sample opening that opens in half a minute, to be scheduled.
+    /// Print a sample opening, ready to schedule, that opens in 30 seconds.
     Sample,
 }
 
@@ -120,34 +118,33 @@ impl Role {
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
 pub(crate) enum KeyKind {
-    /// Manages openings, and may all that other staff may.
+    /// Manages openings, and has all permissions of the other staff roles.
     Operator,
-    /// Finds, books, moves, releases and pays back.
+    /// Looks up, books and moves bookings, releases seats and marks refunds as paid.
     BoxOffice,
     /// Reads door lists, and checks guests in.
     Door,
-    /// Sees what operators see, and changes nothing.
+    /// Has read-only access to what operators see.
     Reader,
     /// A shop: confirms and cancels bookings.
     Merchant,
-    /// A key that passes are signed with.
+    /// Signing key for passes.
     Pass,
-    /// A key that receipts and checkpoints are signed with.
+    /// Signing key for receipts and checkpoints.
     Receipt,
-    /// A secret that webhooks are signed with.
+    /// Signing secret for webhooks.
     Webhook,
 }
 
-/// What an operator does about subject keys. Where `postgres.url` is set they
-/// are there, else in the data directory.
+/// Manage subject keys. They are stored in Postgres if `postgres.url` is set, otherwise in the data directory.
 #[derive(Debug, Clone, Subcommand)]
 pub(crate) enum SubjectsAct {
-    /// Shows the openings that have a key.
+    /// List the openings that have a key.
     List,
-    /// Destroys an opening's key for good: nobody joins it with a claim any
-    /// more, and nobody can tell whose ticket was whose.
+    /// Permanently destroy an opening's key. Nobody can join it with a claim afterwards, and its tickets can no
+    /// longer be linked to people.
     Destroy {
-        /// Which opening.
+        /// Opening id.
         #[arg(long)]
         opening: String,
     },
@@ -159,38 +156,38 @@ pub(crate) struct Projector {
     pub(crate) act: Option<ProjectorAct>,
 }
 
-/// What an operator does about a projection that stopped.
+/// Inspect and recover stopped projections.
 #[derive(Debug, Clone, Subcommand)]
 pub(crate) enum ProjectorAct {
-    /// Shows how far each projection is, and which have stopped, and why.
+    /// Show each projection's position, and which have stopped and why.
     Inspect,
-    /// Has a stopped projection try its event again.
+    /// Retry the event that stopped a projection.
     Resume {
-        /// Which projection.
+        /// Projection name.
         #[arg(long)]
         projection: String,
-        /// Of which partition.
+        /// Partition number.
         #[arg(long)]
         partition: u32,
-        /// Who says so.
+        /// Name of the operator taking this action.
         #[arg(long)]
         by: String,
     },
-    /// Has a stopped projection go on after the event that stopped it.
+    /// Skip the event that stopped a projection, and continue after it.
     Skip {
-        /// Which projection.
+        /// Projection name.
         #[arg(long)]
         projection: String,
-        /// Of which partition.
+        /// Partition number.
         #[arg(long)]
         partition: u32,
-        /// The offset of the event that is skipped.
+        /// Offset of the event to skip.
         #[arg(long)]
         offset: u64,
-        /// Who says so.
+        /// Name of the operator taking this action.
         #[arg(long)]
         by: String,
-        /// Why.
+        /// Reason for skipping the event.
         #[arg(long)]
         reason: String,
     },

@@ -19,16 +19,16 @@ use crate::audit::{self, Failure, OfOpening};
 use crate::cli;
 use crate::config::Config;
 
-/// How tables are written.
+/// Output format.
 #[derive(Debug, Clone, Copy, ValueEnum, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Format {
     Parquet,
-    /// For spreadsheets; times are those of `--time-zone`.
+    /// Excel workbook, with times in `--time-zone`.
     Xlsx,
-    /// As text; a spreadsheet takes the seat 12-22 in it for a day.
+    /// Comma-separated text. Spreadsheets misread a seat such as 12-22 as a date.
     Csv,
-    /// An object a line.
+    /// One JSON object per line.
     Jsonl,
 }
 
@@ -38,7 +38,7 @@ pub(crate) struct Options {
     of: OfOpening,
     #[arg(long, value_enum, default_value = "parquet")]
     format: Format,
-    /// Where the files are put, one for each table; what is there of them is replaced.
+    /// Output directory, with one file per table. Existing files of the same names are overwritten.
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
 }

@@ -18,27 +18,26 @@ const UNREADABLE: u8 = 2;
 /// How long one document may take.
 const WITHIN: Duration = Duration::from_secs(120);
 
-/// Where the published data are: at an address, or in files.
+/// Source of the published draw data: a URL or files.
 #[derive(Debug, Args)]
 pub(crate) struct VerifyDraw {
-    /// The opening's address, e.g. `https://tickets.example/v1/openings/concert`
+    /// URL of the opening, e.g. `https://tickets.example/v1/openings/concert`
     #[arg(value_name = "URL", required_unless_present_all = ["draw", "cohort"])]
     opening: Option<String>,
-    /// A ticket whose proofs are read from the address and checked, too.
+    /// Also fetch this ticket's proofs from the URL and verify them.
     #[arg(long = "ticket", value_name = "TICKET", requires = "opening")]
     tickets: Vec<String>,
-    /// The draw as it was published, instead of `URL/draw`.
+    /// File with the published draw, instead of `URL/draw`.
     #[arg(long, value_name = "FILE")]
     draw: Option<PathBuf>,
-    /// The cohort as it was published, instead of `URL/draw/cohort`.
+    /// File with the published cohort, instead of `URL/draw/cohort`.
     #[arg(long, value_name = "FILE")]
     cohort: Option<PathBuf>,
-    /// The draw as somebody kept it earlier, e.g. while the lobby was open: what it
-    /// said must still be so. Without such a copy a draw that was exchanged as a whole
-    /// passes.
+    /// Copy of the draw saved earlier, e.g. while the lobby was open. Its values must still match. Without such a
+    /// copy, a draw that was replaced entirely passes verification.
     #[arg(long, value_name = "FILE")]
     saved: Vec<PathBuf>,
-    /// A ticket's proofs as they were published.
+    /// File with a ticket's published proofs.
     #[arg(long = "proof", value_name = "FILE")]
     proofs: Vec<PathBuf>,
 }

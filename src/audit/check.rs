@@ -30,18 +30,18 @@ const CATCHES_UP_WITHIN: Duration = Duration::from_secs(10);
 pub(crate) struct Options {
     #[command(flatten)]
     source: Source,
-    /// Only this opening.
+    /// Check only this opening.
     #[arg(long, value_name = "ID")]
     opening: Option<OpeningId>,
-    /// Also asks the usher at this address for the line and all seats of the opening, and
-    /// compares them with what the log says at the same position.
+    /// Also fetch the opening's queue and all its seats from the usher at this URL, and compare them with the log
+    /// at the same position.
     #[arg(long, value_name = "URL", requires = "opening")]
     views: Option<String>,
-    /// Also compares the log with the heads and checkpoints that were published in this
-    /// folder, and with those that somebody kept beside them.
+    /// Also compare the log with the heads and checkpoints published in this directory, and with any saved copies
+    /// placed next to them.
     #[arg(long, value_name = "DIR", conflicts_with = "views")]
     published: Option<PathBuf>,
-    /// Writes what was found as JSON too; `-` for standard output instead of text.
+    /// Also write the findings as JSON; `-` for standard output instead of text.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
 }

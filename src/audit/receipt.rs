@@ -29,11 +29,11 @@ use crate::{keys, log_copy};
 pub(crate) struct Options {
     #[command(flatten)]
     source: Source,
-    /// A file with receipts, one a line, as the page or a visitor saved them.
+    /// File with one receipt per line, as saved by the page or a visitor.
     #[arg(value_name = "FILE")]
     receipts: PathBuf,
-    /// The keys that `/.well-known/usher-receipts.json` publishes, in a file. Usually those
-    /// that are configured, or kept beside the log.
+    /// File with the keys published at `/.well-known/usher-receipts.json`. Defaults to the configured keys, or
+    /// those stored next to the log.
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
 }

@@ -20,13 +20,13 @@ enum Lang {
 pub(crate) struct Options {
     #[command(flatten)]
     of: OfOpening,
-    /// Writes the page.
+    /// Write the HTML report to this file.
     #[arg(long, value_name = "FILE", required_unless_present = "json")]
     html: Option<PathBuf>,
-    /// Writes its figures as JSON; `-` for standard output.
+    /// Write the report's figures as JSON; `-` for standard output.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
-    /// In which language the page is.
+    /// Report language.
     #[arg(long, value_enum, default_value = "en")]
     lang: Lang,
 }

@@ -32,14 +32,14 @@ const TOLD: u64 = 100;
 pub(crate) struct Options {
     #[command(flatten)]
     source: Source,
-    /// Also publishes signed checkpoints of the log in this folder, so that a log that is
-    /// rewritten later is found out. Needs a key of receipts.
+    /// Also publish signed checkpoints of the log in this directory, so that later tampering can be detected.
+    /// Requires a receipt key.
     #[arg(long, value_name = "DIR")]
     publish: Option<PathBuf>,
-    /// So many seconds apart, if anything happened.
+    /// Seconds between checkpoints. None is published if the log has not changed.
     #[arg(long, value_name = "SECONDS", default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..=86_400), requires = "publish")]
     every: u64,
-    /// Has a witness of transparency logs sign them too: c2sp.org/tlog-witness.
+    /// Have a transparency log witness cosign the checkpoints (c2sp.org/tlog-witness).
     #[arg(long, value_name = "URL", requires = "publish")]
     witness: Option<String>,
 }

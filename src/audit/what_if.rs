@@ -16,19 +16,19 @@ use crate::config::Config;
 pub(crate) struct Options {
     #[command(flatten)]
     of: OfOpening,
-    /// How many may be called or inside at once.
+    /// Maximum number of visitors admitted or inside at once.
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     capacity: Option<u32>,
-    /// How many are called in a minute.
+    /// Admissions per minute.
     #[arg(long, value_name = "PER_MINUTE", value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     rate: Option<u32>,
-    /// How long seats are kept for who does not pay.
+    /// How long an unpaid hold lasts.
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u32).range(5..=86_400))]
     hold_for: Option<u32>,
-    /// How many seats one person may have; more than before does not make them want more.
+    /// Maximum seats per person. Raising it does not make visitors request more seats.
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=100))]
     max_seats: Option<u32>,
-    /// Writes it as JSON too; `-` for standard output instead of text.
+    /// Also write the result as JSON; `-` for standard output instead of text.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
 }

@@ -16,8 +16,8 @@ pub(crate) struct Options {
     of: OfOpening,
     #[command(flatten)]
     what: What,
-    /// Who had the seat at this time, e.g. `2026-12-15T20:27:26+09:00`. Without a zone it
-    /// is in that of `--time-zone`, and without a date on the day of the opening.
+    /// Show who had the seat at this time, e.g. `2026-12-15T20:27:26+09:00`. The zone defaults to `--time-zone`,
+    /// and the date to the day of the opening.
     #[arg(long, value_name = "TIME", requires = "seat")]
     at: Option<String>,
 }
@@ -25,14 +25,13 @@ pub(crate) struct Options {
 #[derive(Debug, Args)]
 #[group(required = true, multiple = false)]
 struct What {
-    /// Why somebody was called when they were, and what they got.
+    /// Explain when and why a queue ticket was admitted, and what its visitor got.
     #[arg(long, value_name = "TICKET")]
     ticket: Option<Ticket>,
-    /// Who had a seat, e.g. `evening/G7`, or `G7` where only one showing has it.
+    /// Show who had a seat, e.g. `evening/G7`, or `G7` if only one showing has it.
     #[arg(long, value_name = "SEAT")]
     seat: Option<String>,
-    /// What became of a payment: the reference that people read out, the booking's id, or
-    /// the shop's reference.
+    /// Show the outcome of a payment, by booking reference, booking id or the shop's payment reference.
     #[arg(long, value_name = "REFERENCE")]
     booking: Option<String>,
 }

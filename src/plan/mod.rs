@@ -16,7 +16,7 @@ use self::files::{File, Understood};
 use self::prices::Hints;
 use crate::cli::{fail, say};
 
-/// Looks at seating plans.
+/// Validate and preview seating plans.
 #[derive(Debug, Args)]
 pub(crate) struct PlanCommand {
     #[command(subcommand)]
@@ -25,15 +25,14 @@ pub(crate) struct PlanCommand {
 
 #[derive(Debug, Subcommand)]
 enum Act {
-    /// Says all that is wrong with a plan, or draws its hall.
+    /// Validate a plan and list all errors, or preview its hall.
     ///
-    /// Takes seating as pretix's editor writes it, or an object with `seating`
-    /// and `details`, as plans are added to an opening. Ends with 1 when
-    /// something is wrong.
+    /// Accepts the output of pretix's seating plan editor, or an object with `seating` and `details` as used to add
+    /// a plan to an opening. Exits with 1 if the plan is invalid.
     Check {
-        /// The plan, in JSON.
+        /// Seating plan file (JSON).
         file: PathBuf,
-        /// Draw the hall here, too.
+        /// Also write an SVG drawing of the hall to this file.
         #[arg(long, value_name = "FILE")]
         svg: Option<PathBuf>,
         #[command(flatten)]
@@ -43,12 +42,12 @@ enum Act {
 
 #[derive(Debug, Default, Args)]
 struct Pricing {
-    /// Prices as a table (CSV): a category or a seat, and an amount, where 50 is 50 euros.
+    /// Price table (CSV). Each row has a category or a seat, and an amount in major units: 50 is 50 euros.
     #[arg(long, value_name = "FILE")]
     prices: Option<PathBuf>,
     #[command(flatten)]
     hints: Hints,
-    /// Write the plan with its prices here, as it is added to an opening.
+    /// Write the plan with its prices to this file, ready to add to an opening.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
 }

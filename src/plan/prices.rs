@@ -19,13 +19,13 @@ use self::table::{Column, Row, Table};
 use super::files::{Fault, Kind, MOST_FAULTS};
 use crate::text_file;
 
-/// What people say beside a table that does not say it.
+/// Hints for parsing an ambiguous price table.
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct Hints {
-    /// The currency of the table, where neither it nor the plan names one.
+    /// Currency of the price table, if neither the table nor the plan specifies one.
     #[arg(long, value_name = "CODE", requires = "prices")]
     pub(crate) currency: Option<String>,
-    /// What stands before the cents, where an amount such as 27.000 leaves it open.
+    /// Decimal separator, for ambiguous amounts such as 27.000.
     #[arg(long, requires = "prices")]
     pub(crate) decimal: Option<Decimal>,
 }
