@@ -31,7 +31,7 @@ pub fn complete(openapi: &mut OpenApi, common: &Common) {
     components.schemas.insert("Problem".to_owned(), Problem::schema());
     for (name, description) in [
         ("visitor", "The visitor's secret: 32 random bytes as 43 characters of base64url"),
-        ("operator", "An API key of staff: an operator's, or one whose role may do this"),
+        ("operator", "A staff API key: an operator key, or one whose role has the permission"),
         ("merchant", "A merchant's API key"),
         ("pass", "The pass of a visitor who is inside, for the opening in the path"),
     ] {

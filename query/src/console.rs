@@ -45,12 +45,12 @@ struct ConsoleDocument {
     prefixes: Vec<String>,
 }
 
-/// Whose key this is, and what it may do.
+/// Get the calling API key's name and permissions.
 #[utoipa::path(
     get, path = "/v1/console", tag = "console",
     security(("operator" = [])),
     responses(
-        (status = 200, description = "It is a key of staff", body = ConsoleDocument),
+        (status = 200, description = "The key is a valid staff key", body = ConsoleDocument),
         (status = 403, description = "Problem `forbidden`")
     )
 )]
@@ -91,13 +91,13 @@ struct ActsDocument {
     as_of: AsOf,
 }
 
-/// Who did what when: the newest 200 acts of operators.
+/// List the latest 200 staff actions, with actor and time.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/acts", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path), ("after" = Option<String>, Query)),
     responses(
-        (status = 200, description = "Newest first; none where there is no such opening", body = ActsDocument),
+        (status = 200, description = "Newest first; empty if the opening does not exist", body = ActsDocument),
         (status = 403, description = "Problem `forbidden`")
     )
 )]
@@ -148,13 +148,13 @@ struct ViewsDocument {
     as_of: AsOf,
 }
 
-/// How far each view of an opening is behind the log.
+/// Get the lag of each of an opening's views behind the log.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/views", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path)),
     responses(
-        (status = 200, description = "By view", body = ViewsDocument),
+        (status = 200, description = "Lag per view", body = ViewsDocument),
         (status = 403, description = "Problem `forbidden`")
     )
 )]

@@ -5,11 +5,11 @@ use utoipa::openapi::OpenApi;
 
 const COMMON: Common = Common {
     any: &[
-        ("400", "Problem `malformed` names the parameter"),
+        ("400", "Problem `malformed` identifies the parameter"),
         (
             "503",
-            "Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. \
-             Ask again, not before `Retry-After`",
+            "Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; \
+             `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`",
         ),
     ],
     with_credentials: &[("401", "Problem `unauthorized`: unknown credentials")],

@@ -116,17 +116,17 @@ fn render(view: &DrawView, as_of: AsOf) -> Result<Ready, Problem> {
     Ready::weakly(&document, view)
 }
 
-/// The draw's data.
+/// Get the draw's published data.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/draw", tag = "draw",
     params(
         ("opening" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "What is known by now", body = DrawDocument<'static>),
+        (status = 200, description = "The data published so far", body = DrawDocument<'static>),
         (status = 304, description = "Not modified"),
-        (status = 404, description = "Problem `not-found`: no such opening by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn draw(
@@ -146,19 +146,19 @@ async fn draw(
     kept.value.answer(&headers).ok_or_else(|| state.missing("opening", partition, kept.position))
 }
 
-/// All tickets of the cohort in ascending order, 32 raw bytes each.
+/// Get all tickets of the cohort in ascending order, 32 raw bytes each.
 ///
-/// It never changes any more: who has it need not ask again.
+/// The cohort is immutable and can be cached indefinitely.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/draw/cohort", tag = "draw",
     params(
         ("opening" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
         (status = 200, description = "32 bytes for each ticket", body = Vec<u8>, content_type = "application/octet-stream"),
         (status = 304, description = "Not modified"),
-        (status = 404, description = "Problem `not-found`: no such opening, or its lobby is not closed, by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such opening, or its lobby is still open, at `as_of`")
     )
 )]
 async fn cohort(
@@ -238,16 +238,16 @@ impl From<Inclusion> for InclusionDocument {
     }
 }
 
-/// Proofs that a ticket was in the cohort, and where it was drawn.
+/// Get proofs of a ticket's inclusion in the cohort and of its drawn position.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/tickets/{ticket}/proof", tag = "draw",
     params(
         ("opening" = String, Path), ("ticket" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
         (status = 200, description = "Audit paths to the two roots of the draw", body = ProofDocument),
-        (status = 404, description = "Problem `not-found`: the ticket is not in the cohort, by `as_of`")
+        (status = 404, description = "Problem `not-found`: the ticket is not in the cohort at `as_of`")
     )
 )]
 async fn proof(

@@ -84,16 +84,18 @@ struct FlowDocument {
     as_of: AsOf,
 }
 
-/// How visitors flow: counts since the opening was scheduled, joins and
-/// admissions of the last minutes, and whom to judge estimates by.
+/// Get visitor flow statistics.
+///
+/// Returns totals since the opening was scheduled, joins and admissions in the last few minutes, and a sample
+/// visitor for measuring the accuracy of wait estimates.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/flow", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path), ("after" = Option<String>, Query)),
     responses(
-        (status = 200, description = "As it is now", body = FlowDocument),
+        (status = 200, description = "A receipt for the current state", body = FlowDocument),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 404, description = "Problem `not-found`: no such opening by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn flow(

@@ -105,22 +105,22 @@ struct HistoryDocument<'a> {
     as_of: AsOf,
 }
 
-/// What happened to a visitor, and meanwhile to all who wait.
+/// Get a visitor's history, including events that affected the whole queue.
 ///
-/// For the visitor and for staff. Nobody is called while somebody with a smaller
-/// number waits and is there: who was not called yet sees here why. `usher audit why`
-/// tells the same from the log itself.
+/// Available to the visitor and to staff. Nobody is admitted while a present visitor with a lower number is
+/// waiting, and the history shows why a visitor has not been admitted yet. `usher audit why` gives the same
+/// information directly from the log.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/tickets/{ticket}/history", tag = "queue",
     security(("visitor" = []), ("merchant" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("ticket" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "So far", body = HistoryDocument<'static>),
+        (status = 200, description = "The history so far", body = HistoryDocument<'static>),
         (status = 403, description = "Problem `forbidden`: the secret belongs to another ticket, or the key is for other openings"),
-        (status = 404, description = "Problem `not-found`: no such ticket by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such ticket at `as_of`")
     )
 )]
 async fn history(

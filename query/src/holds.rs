@@ -52,17 +52,19 @@ struct HoldDocument {
     as_of: AsOf,
 }
 
-/// A hold. Others than its visitor, the merchant and the operator get a 404.
+/// Get a hold.
+///
+/// Callers other than its visitor, the merchant and the operator get 404.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats", operation_id = "read_hold",
     security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As it is now", body = HoldDocument),
-        (status = 404, description = "Problem `not-found`: no such hold for you by `as_of`")
+        (status = 200, description = "A receipt for the current state", body = HoldDocument),
+        (status = 404, description = "Problem `not-found`: no such hold is visible to the caller at `as_of`")
     )
 )]
 async fn hold(
@@ -159,17 +161,20 @@ impl<'de> Deserialize<'de> for Called {
     }
 }
 
-/// A booking, by its id or by its reference. Others than its visitor, the merchant and the operator get a 404.
+/// Get a booking by id or reference.
+///
+/// Callers other than its visitor, the merchant and the operator get 404.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
     security((), ("visitor" = []), ("merchant" = []), ("operator" = [])),
     params(
-        ("opening" = String, Path), ("booking" = String, Path, description = "Its UUID, or its reference, e.g. `K7M-4QXA`, as people write it"),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("opening" = String, Path), ("booking" = String, Path, description = "Booking UUID, or reference as typed \
+            by a user, e.g. `K7M-4QXA`"),
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As it is now", body = BookingDocument),
-        (status = 404, description = "Problem `not-found`: no such booking for you by `as_of`")
+        (status = 200, description = "A receipt for the current state", body = BookingDocument),
+        (status = 404, description = "Problem `not-found`: no such booking is visible to the caller at `as_of`")
     )
 )]
 async fn booking(

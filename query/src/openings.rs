@@ -46,25 +46,25 @@ struct ShowingsDocument<'a> {
     as_of: AsOf,
 }
 
-/// The openings, by id.
+/// List openings, ordered by id.
 ///
-/// All but rehearsals, unless the question is narrower: a page that is for
-/// visitors asks for `closed=false`. Pages of at most 100 begin behind an id, so
-/// that what comes or closes meanwhile moves nothing between them.
+/// By default, all openings except rehearsals are returned. Pages for visitors should pass `closed=false`.
+/// Pagination uses an id as the cursor, with at most 100 openings per page, so openings that are added or closed
+/// meanwhile do not shift entries between pages.
 #[utoipa::path(
     get, path = "/v1/openings", tag = "openings",
     params(
-        ("closed" = Option<bool>, Query, description = "`false`: those that are on or to come; `true`: the others"),
-        ("compact" = Option<bool>, Query, description = "`true`: each status without its list of showings"),
-        ("rehearsals" = Option<bool>, Query, description = "`true`: rehearsals too"),
-        ("limit" = Option<usize>, Query, description = "A page of so many, at most 100"),
-        ("cursor" = Option<String>, Query, description = "`next` of the page before"),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("closed" = Option<bool>, Query, description = "`false`: current and upcoming openings; `true`: closed ones"),
+        ("compact" = Option<bool>, Query, description = "`true`: omit the list of showings from each status"),
+        ("rehearsals" = Option<bool>, Query, description = "`true`: include rehearsals"),
+        ("limit" = Option<usize>, Query, description = "Page size, at most 100"),
+        ("cursor" = Option<String>, Query, description = "`next` from the previous page"),
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "The openings, each as its own status", body = OpeningsDocument<'static>),
+        (status = 200, description = "The status of each opening", body = OpeningsDocument<'static>),
         (status = 304, description = "Not modified"),
-        (status = 422, description = "Problem `invalid`: no page has so many")
+        (status = 422, description = "Problem `invalid`: the page size is out of range")
     )
 )]
 async fn openings(
@@ -77,21 +77,21 @@ async fn openings(
     listed.value.ready.answer(&headers).ok_or_else(nothing)
 }
 
-/// An opening's status.
+/// Get an opening's status.
 ///
-/// The same bytes for everyone, so that a content network can answer for us.
-/// A compact one stays small however many showings there are.
+/// The response is identical for all callers, so a CDN can cache it. The compact form stays small regardless of the
+/// number of showings.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}", tag = "openings",
     params(
         ("opening" = String, Path),
-        ("compact" = Option<bool>, Query, description = "`true`: `showings_version` instead of what is in `showings`"),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("compact" = Option<bool>, Query, description = "`true`: return `showings_version` and leave `showings` empty"),
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As it is now", body = StatusDocument<'static>),
+        (status = 200, description = "A receipt for the current state", body = StatusDocument<'static>),
         (status = 304, description = "Not modified"),
-        (status = 404, description = "Problem `not-found`: no such opening by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn status(
@@ -106,18 +106,19 @@ async fn status(
     kept.value.as_ref().ok_or_else(not_there)?.ready(compact)?.answer(&headers).ok_or_else(not_there)
 }
 
-/// An opening's showings, in the order in which they were added. They change
-/// seldom: a compact status tells when.
+/// List an opening's showings, in the order they were added.
+///
+/// They rarely change, and the compact status indicates when they do.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/showings", tag = "openings",
     params(
         ("opening" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As they are now", body = ShowingsDocument<'static>),
+        (status = 200, description = "Current state", body = ShowingsDocument<'static>),
         (status = 304, description = "Not modified"),
-        (status = 404, description = "Problem `not-found`: no such opening by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn showings(

@@ -109,15 +109,15 @@ impl From<&Policy> for RulesDocument {
     }
 }
 
-/// The rules in force.
+/// Get the current policy.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/policy", tag = "console",
     security(("operator" = [])),
     params(("opening" = String, Path), ("after" = Option<String>, Query)),
     responses(
-        (status = 200, description = "As they are now", body = PolicyDocument),
+        (status = 200, description = "Current state", body = PolicyDocument),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 404, description = "Problem `not-found`: no such opening by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn policy(

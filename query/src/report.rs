@@ -95,18 +95,18 @@ struct OpeningReport<'a> {
     as_of: AsOf,
 }
 
-/// An opening's report: funnel, sell-through, revenue by category, no-shows and refusals.
+/// Get an opening's report: funnel, sell-through, revenue by category, no-shows and refusals.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/report", tag = "seats",
     security(("operator" = [])),
     params(
         ("opening" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As it is now", body = OpeningReport<'static>),
+        (status = 200, description = "A receipt for the current state", body = OpeningReport<'static>),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 404, description = "Problem `not-found`: no such opening by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn report(

@@ -65,21 +65,21 @@ pub(crate) struct Sales {
     as_of: AsOf,
 }
 
-/// Seats, revenue and guests by showing and category, for staff.
+/// Get seats, revenue and guests by showing and category, for staff.
 ///
-/// Up to a second old, unless `after` asks for more. `sold` and `revenue` are those of the
-/// analysts' `sales_v1`.
+/// The data can be up to a second old, unless `after` requires newer data. `sold` and `revenue` match the analytics
+/// view `sales_v1`.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/sales", tag = "seats",
     security(("operator" = [])),
     params(
         ("opening" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As it is now", body = Sales),
+        (status = 200, description = "A receipt for the current state", body = Sales),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 404, description = "Problem `not-found`: no such opening by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such opening at `as_of`")
     )
 )]
 async fn sales(

@@ -87,18 +87,18 @@ struct StaffSeatDocument {
     as_of: AsOf,
 }
 
-/// A seat with its hold or booking and its history, for staff.
+/// Get a seat with its hold or booking and its history, for staff.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/showings/{showing}/seats/{seat}", tag = "seats",
     security(("operator" = [])),
     params(
         ("opening" = String, Path), ("showing" = String, Path), ("seat" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As it is now", body = StaffSeatDocument),
+        (status = 200, description = "A receipt for the current state", body = StaffSeatDocument),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 404, description = "Problem `not-found`: no such showing or seat by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such showing or seat at `as_of`")
     )
 )]
 async fn seat(

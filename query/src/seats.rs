@@ -216,22 +216,25 @@ impl QueryState {
     }
 }
 
-/// The seats of a showing; with `since`, those that changed after that
-/// version, whichever it was: a seat keeps the version that changed it last,
-/// so that no gap is too large. With `compact`, a letter for each seat.
+/// Get a showing's seats.
+///
+/// With `since`, returns only the seats that changed after that version. Any earlier version works, because each
+/// seat stores the version of its last change. With `compact`, returns one letter per seat.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/showings/{showing}/seats", tag = "seats",
     params(
         ("opening" = String, Path), ("showing" = String, Path),
-        ("since" = Option<u64>, Query, description = "A `version` of an earlier answer"),
-        ("compact" = Option<bool>, Query, description = "`true`: the whole map as `states`, a letter for each seat"),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("since" = Option<u64>, Query, description = "`version` from an earlier response"),
+        ("compact" = Option<bool>, Query, description = "`true`: return the whole map as `states`, one letter per \
+            seat"),
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As they are now", body = SeatsDocument<'static>),
+        (status = 200, description = "Current state", body = SeatsDocument<'static>),
         (status = 304, description = "Not modified"),
-        (status = 422, description = "Problem `invalid`: `since` with `compact`"),
-        (status = 404, description = "Problem `not-found`: no such showing, or it never had version `since`, by `as_of`")
+        (status = 422, description = "Problem `invalid`: `since` cannot be combined with `compact`"),
+        (status = 404, description = "Problem `not-found`: no such showing, or it never had version `since`, at \
+            `as_of`")
     )
 )]
 async fn seats(
@@ -286,17 +289,17 @@ fn render_plan(name: &PlanName, plan: &Plan, as_of: AsOf) -> Result<Ready, Probl
     Ready::weakly(&PlanDocument { plan: name, seating, details, front, stage_drawn, as_of }, plan)
 }
 
-/// A hall: its seating plan, kinds of seats and prices. It never changes.
+/// Get a hall's seating plan, seat kinds and prices. Plans are immutable.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/plans/{plan}", tag = "seats",
     params(
         ("opening" = String, Path), ("plan" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As it was added", body = PlanDocument<'static>),
+        (status = 200, description = "The plan as it was added", body = PlanDocument<'static>),
         (status = 304, description = "Not modified"),
-        (status = 404, description = "Problem `not-found`: no such plan by `as_of`")
+        (status = 404, description = "Problem `not-found`: no such plan at `as_of`")
     )
 )]
 async fn plan(

@@ -89,19 +89,19 @@ fn asks_again_ms(view: &TicketView) -> u32 {
     }
 }
 
-/// Where a ticket stands.
+/// Get a queue ticket's state and position.
 ///
-/// The position is exact: how many present visitors are ahead, plus one. It
-/// may rise when someone ahead comes back.
+/// The position is exact: the number of present visitors ahead, plus one. It can increase when an away visitor
+/// ahead returns.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/tickets/{ticket}", tag = "queue",
     params(
         ("opening" = String, Path), ("ticket" = String, Path),
-        ("after" = Option<String>, Query, description = "An `as_of`: wait until the answer has it")
+        ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "As it is now", body = TicketDocument<'static>),
-        (status = 404, description = "Problem `not-found`: no such ticket by `as_of`")
+        (status = 200, description = "A receipt for the current state", body = TicketDocument<'static>),
+        (status = 404, description = "Problem `not-found`: no such ticket at `as_of`")
     )
 )]
 async fn ticket(

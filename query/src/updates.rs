@@ -46,34 +46,33 @@ struct UpdatesQuery {
     compact: bool,
 }
 
-/// What changes, as server-sent events.
+/// Stream updates as server-sent events.
 ///
-/// `status`: the opening's status as `GET /v1/openings/{opening}` shows it, at
-/// once and then when it changes, at most once a second. With `compact` it is the
-/// compact one: with hundreds of showings a fortieth of the bytes. With `showing`,
-/// `seats`: what `.../seats?since=` shows; the first one has no changes and
-/// tells the version that all others follow. Take one whose `since` is at or
-/// before your version, ignore one whose `version` is not after it, and ask
-/// with `?since=` when one is missing. `reset`: what was missed is not kept;
-/// ask for the seats again. Every event has an id, and `Last-Event-ID` resumes
-/// on any instance. `beat`, without an id, comes when there was nothing else for
-/// 15 seconds.
+/// * `status`: the same body as `GET /v1/openings/{opening}`, sent on connection and on each change, at most once a
+///   second. `compact` selects the compact form, which is a fortieth of the size with hundreds of showings.
+/// * `seats` (with `showing`): the same body as `.../seats?since=`. The first event has no changes and gives the
+///   base version. Apply an event whose `since` is at or before your version, ignore one whose `version` is not
+///   after it, and fetch `?since=` if there is a gap.
+/// * `reset`: the missed events are no longer available. Fetch the seats again.
+/// * `beat`: a keep-alive without an id, sent after 15 seconds without another event.
+///
+/// All other events have an id, and `Last-Event-ID` resumes the stream on any instance.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/updates", tag = "openings",
     params(
         ("opening" = String, Path),
-        ("showing" = Option<String>, Query, description = "Also tell what changes in its seats"),
+        ("showing" = Option<String>, Query, description = "Also stream this showing's seat changes"),
         ("compact" = Option<bool>, Query, description = "`true`: a status has `showings_version` instead of `showings`"),
-        ("Last-Event-ID" = Option<String>, Header, description = "The id of the last event that was seen")
+        ("Last-Event-ID" = Option<String>, Header, description = "Id of the last event received")
     ),
     responses(
         (
-            status = 200, description = "Events, until the connection ends", body = String,
+            status = 200, description = "Event stream, until the connection closes", body = String,
             content_type = "text/event-stream",
             example = json!("id: 1042-417\nevent: status\ndata: {\"opening\": \"concert-2026\", ...}\n\n")
         ),
-        (status = 404, description = "Problem `not-found`: no such opening or showing by `as_of`"),
-        (status = 503, description = "Problem `too-many-listeners`: poll meanwhile")
+        (status = 404, description = "Problem `not-found`: no such opening or showing at `as_of`"),
+        (status = 503, description = "Problem `too-many-listeners`: fall back to polling")
     )
 )]
 async fn updates(

@@ -300,8 +300,8 @@ fn describe(mut openapi: OpenApi) -> OpenApi {
     openapi.info.version = env!("CARGO_PKG_VERSION").to_owned();
     openapi.info.description = Some(
         "Queues and seats for ticket openings. Errors are RFC 9457 problem documents whose `type` is \
-         `urn:usher:problem:` and the name given with each route. Visitors authorize with their secret, \
-         operators and merchants with a key, both as `Authorization: Bearer`."
+         `urn:usher:problem:` followed by the name listed with each route. Visitors authenticate with their secret, \
+         and operators and merchants with an API key, both as `Authorization: Bearer`."
             .to_owned(),
     );
     // Else there are those of a dependency.

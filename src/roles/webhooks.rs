@@ -211,13 +211,13 @@ struct WebhooksDocument {
     receivers: Vec<ReceiverDocument>,
 }
 
-/// What waits to be told of an opening, and what is not told any more.
+/// List an opening's pending webhooks and dead letters.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/webhooks", tag = "webhooks",
     security(("operator" = [])),
     params(("opening" = String, Path)),
     responses(
-        (status = 200, description = "Each receiver of the settings", body = WebhooksDocument),
+        (status = 200, description = "One entry per configured receiver", body = WebhooksDocument),
         (status = 503, description = "Problem `outbox-unavailable`")
     )
 )]
@@ -242,14 +242,15 @@ struct RedrivenDocument {
     redriven: u64,
 }
 
-/// Sends a receiver's dead letters of an opening again, in their order, before what waits. Safe to repeat; a body
-/// is not needed, nor an `Idempotency-Key`.
+/// Redrive a receiver's dead letters for an opening.
+///
+/// They are resent in order, before pending webhooks. Safe to retry; needs no body or `Idempotency-Key`.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/webhooks/{receiver}/redrive", tag = "webhooks",
     security(("operator" = [])),
-    params(("opening" = String, Path), ("receiver" = String, Path, description = "Its name in the settings")),
+    params(("opening" = String, Path), ("receiver" = String, Path, description = "Receiver name from the settings")),
     responses(
-        (status = 200, description = "They wait again", body = RedrivenDocument),
+        (status = 200, description = "Queued for delivery again", body = RedrivenDocument),
         (status = 404, description = "Problem `not-found`: there is no such receiver"),
         (status = 503, description = "Problem `outbox-unavailable`")
     )

@@ -80,20 +80,20 @@ impl Round {
     }
 }
 
-/// Bring the beacon's round.
+/// Submit the beacon round.
 ///
-/// The draw is held with it at once. Only the round that was named when the
-/// opening was scheduled is taken, and only with its signature, which anyone
-/// can verify; so it does not matter who brings it.
+/// The draw runs immediately. Only the round specified when the opening was scheduled is accepted, and only with
+/// its publicly verifiable signature, so it does not matter who submits it.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/beacon", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path)),
     request_body = Round,
     responses(
-        (status = 200, description = "The draw has it, now or before; the opening", body = OpeningAnswer),
+        (status = 200, description = "Accepted, now or earlier; returns the opening", body = OpeningAnswer),
         (status = 404, description = "Problem `unknown-opening`"),
-        (status = 409, description = "Problem `no-beacon`: none was named; `wrong-state`: the lobby is not closed yet, or the opening is over")
+        (status = 409, description = "Problem `no-beacon`: the opening has no beacon; `wrong-state`: the lobby is \
+            still open, or the opening has ended")
     )
 )]
 async fn bring(

@@ -41,24 +41,27 @@ struct BookingBody {
     seats: Option<Vec<SeatId>>,
 }
 
-/// Settle the payment of a hold: it is booked, or a refund is due.
+/// Settle a hold's payment, resulting in a booking or a refund due.
 ///
-/// A payment is known by hold and reference and is settled once, for good;
-/// any repeat, under any booking id, gets the same result. Visitors may where
-/// the policy says that nothing is paid, operators for what the house holds.
-/// What a visitor cannot book is refused, since no money is to go back.
+/// A payment is identified by its hold and reference, and is settled exactly once. A retry gets the same result
+/// under any booking id. Visitors can call this if the policy requires no payment, and operators for house holds. A
+/// visitor's request that cannot be booked is refused, because there is nothing to refund.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
     security(("merchant" = []), ("visitor" = []), ("operator" = [])),
-    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path, description = "Made by the client")),
+    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = BookingBody,
     responses(
         (status = 201, description = "Booked", body = BookingAnswer),
-        (status = 200, description = "Was booked before; the booking as it is now"),
+        (status = 200, description = "Already booked; returns the current booking"),
         (status = 403, description = "Problem `merchant-confirms`"),
-        (status = 404, description = "Problem `unknown-opening`; `unknown-hold`, also when it is another visitor's, is final"),
-        (status = 409, description = "Problem `refund-due` with booking, hold, payment reference and reason (seats-taken, too-late, hold-released, already-booked, other-seats, too-many-seats); final. For a visitor instead `hold-over`, `hold-booked` or, after the hold's end, `too-many-seats`. `id-in-use`"),
-        (status = 422, description = "Problem `id-reused`; `invalid` where `seats` are missing and must be there")
+        (status = 404, description = "Problem `unknown-opening`; `unknown-hold` (also for another visitor's hold), \
+            which is final"),
+        (status = 409, description = "Problem `refund-due` with booking, hold, payment reference and reason \
+            (seats-taken, too-late, hold-released, already-booked, other-seats, too-many-seats), which is final; \
+            `id-in-use`. Instead of a refund, a visitor gets `hold-over`, `hold-booked` or, after the hold has \
+            ended, `too-many-seats`"),
+        (status = 422, description = "Problem `id-reused`; `invalid` if `seats` is required but missing")
     )
 )]
 async fn confirm(
@@ -85,17 +88,18 @@ async fn confirm(
     answer::respond(&opening, partition, reply)
 }
 
-/// Cancel a booking; its seats are free again.
+/// Cancel a booking and free its seats.
 ///
-/// Visitors may where the rules say so (`cancel_until_s`). What they paid is the
-/// merchant's to pay back, who is told by webhook.
+/// Visitors can cancel if the policy allows it (`cancel_until_s`). The merchant is notified by webhook and is
+/// responsible for the refund.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
     security(("merchant" = []), ("operator" = []), ("visitor" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path)),
     responses(
-        (status = 200, description = "Cancelled, now or before; the booking as it is now", body = BookingAnswer),
-        (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot, or not any more"),
+        (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
+        (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
+            deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`")
     )
 )]
@@ -113,10 +117,11 @@ async fn cancel(
     security(("merchant" = []), ("operator" = []), ("visitor" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("seat" = String, Path)),
     responses(
-        (status = 200, description = "Cancelled, now or before; the booking as it is now", body = BookingAnswer),
-        (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot, or not any more"),
+        (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
+        (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
+            deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
-        (status = 422, description = "Problem `unknown-seats`: never of this booking")
+        (status = 422, description = "Problem `unknown-seats`: the seat was never part of this booking")
     )
 )]
 async fn cancel_seat(
@@ -140,19 +145,20 @@ struct MoveBody {
     block: Option<String>,
 }
 
-/// Move a booking to other seats of its showing.
+/// Move a booking to other seats in the same showing.
 ///
-/// Its reference and its code for the door stay good, and the shop is told by webhook.
+/// Its reference and door code remain valid. The shop is notified by webhook.
 #[utoipa::path(
     patch, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
     security(("operator" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body = MoveBody,
     responses(
-        (status = 200, description = "The booking as it is now", body = BookingAnswer),
+        (status = 200, description = "The current booking", body = BookingAnswer),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
         (status = 409, description = "Problem `seats-taken` or `booking-cancelled`"),
-        (status = 422, description = "Problem `invalid`: another number of seats, or other prices; `unknown-seats`; `id-reused`")
+        (status = 422, description = "Problem `invalid`: the number of seats or their prices differ; \
+            `unknown-seats`; `id-reused`")
     )
 )]
 async fn move_booking(
@@ -165,16 +171,16 @@ async fn move_booking(
     answer::as_change(state.decide(opening, Some(id), actor, Command::Move { booking, seats, block }).await)
 }
 
-/// Mark a refund as paid back.
+/// Mark a refund as paid.
 ///
-/// usher moves no money: this takes it off the list of what is due.
+/// usher does not transfer money. This only removes the refund from the list of refunds due.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/refunds/{refund}/payment", tag = "seats",
     security(("merchant" = []), ("operator" = [])),
-    params(("opening" = String, Path), ("refund" = String, Path, description = "As the list of refunds names it")),
+    params(("opening" = String, Path), ("refund" = String, Path, description = "Id from the list of refunds")),
     responses(
         (status = 201, description = "Marked", body = PaidBackAnswer),
-        (status = 200, description = "Somebody had marked it before"),
+        (status = 200, description = "Already marked as paid"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-refund`")
     )
 )]

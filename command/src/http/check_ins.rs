@@ -39,22 +39,24 @@ struct CheckInBody {
     at: Option<Timestamp>,
 }
 
-/// Let a booking's guests in: once, whichever door they come to.
+/// Check in a booking, once across all doors.
 ///
-/// A door that had no network tells later whom it let in, with `at`. That is written down
-/// also where they were in before: more than one of `check_ins` means that a ticket was
-/// used twice. A door that got no answer sends the same id again, with `at`.
+/// An offline door uploads its check-ins later with `at`. These are recorded even if they are duplicates: more than
+/// one entry in `check_ins` means that a ticket was used twice. A door that gets no response retries with the same
+/// id and `at`.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/check-ins/{check_in}", tag = "seats",
     security(("operator" = [])),
-    params(("opening" = String, Path), ("check_in" = uuid::Uuid, Path, description = "Made by the client")),
+    params(("opening" = String, Path), ("check_in" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body(content = CheckInBody, example = json!({"reference": "333-3333", "door": "North"})),
     responses(
-        (status = 201, description = "Let them in", body = GuestsAnswer),
-        (status = 200, description = "Was asked under this id before"),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; for a code `not-found` where `receipt.keys` is not set"),
+        (status = 201, description = "Checked in; let the guests enter", body = GuestsAnswer),
+        (status = 200, description = "Already processed under this id"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` for a code if \
+            `receipt.keys` is not set"),
         (status = 409, description = "Problem `already-in` with `at` and `door`; `other-showing` with `showing`; `booking-cancelled`"),
-        (status = 422, description = "Problem `invalid`: a mistyped reference, or a code that is not ours; `id-reused`")
+        (status = 422, description = "Problem `invalid`: a mistyped reference, or a code that this usher did not \
+            issue; `id-reused`")
     )
 )]
 async fn check_in(

@@ -291,25 +291,22 @@ pub(super) struct PaidBackAnswer {
 /// The problems that routes have for what they are, not for what they do.
 const COMMON: Common = Common {
     any: &[
-        ("400", "Problem `malformed` names the parameter or what is wrong with the JSON"),
-        (
-            "410",
-            "Problem `archived`: the opening has been closed, and its last showing over, for half a year",
-        ),
+        ("400", "Problem `malformed` identifies the parameter or the JSON error"),
+        ("410", "Problem `archived`: half a year has passed since the opening's close and its last showing"),
         (
             "503",
             "Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an \
-             upgrade, `older-instances`: repeat with the same id, not before `Retry-After`",
+             upgrade, `older-instances`: retry with the same id after `Retry-After`",
         ),
     ],
     with_credentials: &[
-        ("401", "Problem `unauthorized`: no credentials, or unknown ones"),
-        ("403", "Problem `forbidden`: others may, these credentials may not"),
+        ("401", "Problem `unauthorized`: missing or unknown credentials"),
+        ("403", "Problem `forbidden`: these credentials lack permission"),
     ],
     with_body: &[
         ("413", "Problem `too-large`"),
         ("415", "Problem `unsupported-media-type`"),
-        ("422", "Problem `invalid` names the field"),
+        ("422", "Problem `invalid` identifies the field"),
     ],
 };
 
@@ -331,7 +328,7 @@ fn reason() -> Parameter {
         .name("reason")
         .parameter_in(ParameterIn::Query)
         .required(Required::False)
-        .description(Some("Why: in the log for good, and in reports; nobody's personal data"))
+        .description(Some("Reason, stored permanently in the log and shown in reports; omit personal data"))
         .schema(Some(text))
         .build()
 }

@@ -68,19 +68,19 @@ fn path(modules: &[Color], size: usize) -> String {
     path
 }
 
-/// Get the code to show at the door.
+/// Get a booking's door code.
 ///
-/// It is signed, so that a door checks it without a network, by the keys at
-/// `/.well-known/usher-receipts.json`. Whoever has it comes in: it is the visitor's to keep
-/// and to hand on.
+/// The code is signed, so a door can verify it offline with the keys at `/.well-known/usher-receipts.json`. It
+/// admits whoever presents it, and the visitor can keep it or pass it on.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/bookings/{booking}/code", tag = "seats",
     security(("visitor" = []), ("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("booking" = uuid::Uuid, Path)),
     request_body = Nothing,
     responses(
-        (status = 200, description = "The same each time", body = CodeAnswer),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` where `receipt.keys` is not set"),
+        (status = 200, description = "The code, which is the same for every request", body = CodeAnswer),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` if \
+            `receipt.keys` is not set"),
         (status = 409, description = "Problem `booking-cancelled`")
     )
 )]
@@ -136,17 +136,18 @@ struct CodedAnswer {
     as_of: AsOf,
 }
 
-/// Find a ticket again by its code.
+/// Look up an admission ticket by its door code.
 ///
-/// For the owner's other devices: the code is all that they need, in a link that they
-/// sent themselves, or in the organiser's e-mail.
+/// Lets the owner open the ticket on another device. Only the code is required, e.g. from a link that they sent to
+/// themselves or from the organiser's e-mail.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/codes", tag = "seats",
     params(("opening" = String, Path)),
     request_body = CodeBody,
     responses(
-        (status = 200, description = "The booking as it is now", body = CodedAnswer),
-        (status = 404, description = "Problem `unknown-opening`; `unknown-booking`: this opening has none with such a code; `not-found` where `receipt.keys` is not set"),
+        (status = 200, description = "The current booking", body = CodedAnswer),
+        (status = 404, description = "Problem `unknown-opening`; `unknown-booking`: no booking in this opening has \
+            this code; `not-found` if `receipt.keys` is not set"),
         (status = 409, description = "Problem `booking-cancelled`")
     )
 )]

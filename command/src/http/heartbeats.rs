@@ -101,18 +101,17 @@ pub(super) async fn heard(writers: &Writers, opening: &OpeningId, ticket: &Ticke
     }
 }
 
-/// Hear the visitors whose heartbeats another instance collected.
+/// Submit a batch of heartbeats collected by another instance.
 ///
-/// For instances among themselves: one that does not own an opening's
-/// partition collects heartbeats for a moment and sends them on together.
-/// Anyone may send some: each secret shows for itself who is there, and this
-/// grants nothing that `presence` of that ticket does not. It is not sent on.
+/// An instance that does not own an opening's partition buffers heartbeats briefly and forwards them in a batch.
+/// Anyone can call this route: each heartbeat is authenticated by its own secret, and grants nothing beyond that
+/// ticket's `presence` route. The batch is not forwarded again.
 #[utoipa::path(
     post, path = "/v1/heartbeats", tag = "between instances",
     request_body = Heartbeats,
     responses(
-        (status = 200, description = "What became of each, in order", body = HeardTogetherAnswer),
-        (status = 422, description = "More than 256")
+        (status = 200, description = "The result of each heartbeat, in request order", body = HeardTogetherAnswer),
+        (status = 422, description = "More than 256 heartbeats")
     )
 )]
 async fn hear_together(

@@ -83,22 +83,31 @@ struct BestBody {
     relax: Relax,
 }
 
-/// Hold seats: all of them or none. An operator holds for the house: any free seats, its own
-/// among them, without a visit.
+/// Hold seats atomically.
+///
+/// Either all seats are held or none. An operator holds for the house, needs no visit, and can hold any free seats,
+/// including house seats.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats",
     security(("visitor" = []), ("pass" = []), ("operator" = [])),
-    params(("opening" = String, Path), ("hold" = uuid::Uuid, Path, description = "Made by the client")),
+    params(("opening" = String, Path), ("hold" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = HoldBody,
     responses(
         (status = 201, description = "Held", body = HoldAnswer),
-        (status = 200, description = "Was held by the same request before; the hold as it is now"),
+        (status = 200, description = "Already held by the same request; returns the current hold"),
         (status = 403, description = "Problem `not-inside`"),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening`, `unknown-ticket` or `unknown-showing`"),
-        (status = 409, description = "Problem `seats-taken` names each seat and why (held, booked, blocked, not_for_you), and the nearest `alternative` of the same size, or null if there is none or no time to look for it, and what people call all of these as `places`; `place-rule` names each of the `seats` that a rule is about with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first one also as `rule`, and the `alternative`; `sale-over` when the showing is not sold any more (`until`); `no-such-choice` when there are no such best seats, with `free` and the relaxation that `would_do`; `too-many-seats`; `too-late-to-hold` after the visit's own end (`until`), when it goes on only for the holds that it has; `too-many-choices`; `id-in-use`; `wrong-state`"),
-        (status = 410, description = "Problem `gone`: the visit is over"),
-        (status = 422, description = "Problem `unknown-seats` names them; `id-reused`")
+        (status = 409, description = "Problem `seats-taken` lists each seat with a reason (held, booked, blocked, \
+            not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), \
+            and the labels of all these seats as `places`; `place-rule` lists the affected `seats`, each with its \
+            `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first rule again \
+            as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); \
+            `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); \
+            `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for \
+            its existing holds; `too-many-choices`; `id-in-use`; `wrong-state`"),
+        (status = 410, description = "Problem `gone`: the visit has ended"),
+        (status = 422, description = "Problem `unknown-seats` lists the seats; `id-reused`")
     )
 )]
 async fn hold(
@@ -132,8 +141,9 @@ struct SwapBody {
     wheelchair: bool,
 }
 
-/// Swap a hold's seats for others of the same showing, in one step: when one
-/// of them is not free, the hold keeps the seats that it has.
+/// Swap a hold's seats atomically for others in the same showing.
+///
+/// If any requested seat is unavailable, the hold keeps its current seats.
 #[utoipa::path(
     patch, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats",
     security(("visitor" = []), ("pass" = []), ("operator" = [])),
@@ -143,13 +153,15 @@ struct SwapBody {
     ),
     request_body = SwapBody,
     responses(
-        (status = 200, description = "Swapped, now or before; the hold as it is now", body = HoldAnswer),
+        (status = 200, description = "Swapped, now or earlier; returns the current hold", body = HoldAnswer),
         (status = 403, description = "Problem `not-inside`"),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
-        (status = 404, description = "Problem `unknown-opening`, or `unknown-hold`, also when it is another visitor's"),
-        (status = 409, description = "Problem `seats-taken`, `place-rule` or `too-many-seats` or `too-many-choices` as for a new hold, or `sale-over`; `payment-under-way`: the seats are being paid for; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state`"),
-        (status = 410, description = "Problem `gone`: the visit is over"),
-        (status = 422, description = "Problem `unknown-seats` names them; `id-reused`")
+        (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
+        (status = 409, description = "Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` \
+            as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; \
+            `hold-booked`; `id-in-use`; `wrong-state`"),
+        (status = 410, description = "Problem `gone`: the visit has ended"),
+        (status = 422, description = "Problem `unknown-seats` lists the seats; `id-reused`")
     )
 )]
 async fn swap(
@@ -171,9 +183,9 @@ async fn swap(
     security(("visitor" = []), ("pass" = []), ("operator" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path)),
     responses(
-        (status = 200, description = "Released, now or before; the hold as it is now", body = HoldAnswer),
+        (status = 200, description = "Released, now or earlier; returns the current hold", body = HoldAnswer),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-hold`, also when it is another visitor's"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `hold-booked`")
     )
 )]
@@ -185,21 +197,23 @@ async fn release(
     answer::as_change(state.decide(opening, None, actor, Command::Release { hold, ticket }).await)
 }
 
-/// Make a hold last longer, as often as the policy lets its visitor: all holds
-/// together, also those that are over. The shop may do it for them.
+/// Extend a hold.
+///
+/// The policy limits extensions per visitor across all holds, including those that have ended. The shop can extend
+/// a hold on the visitor's behalf.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/holds/{hold}/extensions/{extension}", tag = "seats",
     security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
-        ("extension" = uuid::Uuid, Path, description = "Made by the client")
+        ("extension" = uuid::Uuid, Path, description = "Client-generated id")
     ),
     request_body = Nothing,
     responses(
-        (status = 201, description = "Extended; the hold as it is now", body = HoldAnswer),
-        (status = 200, description = "Was extended by the same request before"),
+        (status = 201, description = "Extended; returns the current hold", body = HoldAnswer),
+        (status = 200, description = "Already extended by the same request"),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-hold`, also when it is another visitor's"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `no-more-extensions`, `hold-over`, `hold-booked` or `id-in-use`"),
         (status = 422, description = "Problem `id-reused`")
     )

@@ -178,8 +178,8 @@ pub async fn schedule_as(
     request_body = ScheduleBody,
     responses(
         (status = 201, description = "Scheduled", body = OpeningAnswer),
-        (status = 200, description = "Was scheduled by the same request before; the opening as it is now"),
-        (status = 422, description = "Problem `id-reused`: the id is another opening's")
+        (status = 200, description = "Already scheduled by the same request; returns the current opening"),
+        (status = 422, description = "Problem `id-reused`: another opening has this id")
     )
 )]
 async fn schedule(
@@ -270,14 +270,14 @@ fn named_time_or_null<'de, D: Deserializer<'de>>(
     rfc3339::option::deserialize(deserializer).map(Some)
 }
 
-/// Change title or times.
+/// Update an opening's title or times.
 #[utoipa::path(
     patch, path = "/v1/openings/{opening}", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body = RescheduleBody,
     responses(
-        (status = 200, description = "The opening as it is now", body = OpeningAnswer),
+        (status = 200, description = "The current opening", body = OpeningAnswer),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `lobby-closed` or `wrong-state`"),
         (status = 422, description = "Problem `id-reused`")
@@ -295,17 +295,17 @@ async fn reschedule(
     answer::as_change(state.decide(opening, Some(id), actor, command).await)
 }
 
-/// Change the rules by a JSON merge patch.
+/// Update the policy with a JSON merge patch.
 #[utoipa::path(
     patch, path = "/v1/openings/{opening}/policy", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body(
-        content = Object, description = "The rules that change; null brings a rule's default back",
+        content = Object, description = "The rules to change; null resets a rule to its default",
         example = json!({"capacity": 300, "admissions_per_minute": null})
     ),
     responses(
-        (status = 200, description = "The opening with its rules", body = OpeningAnswer),
+        (status = 200, description = "The opening with its policy", body = OpeningAnswer),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `wrong-state`: the opening is closed"),
         (status = 422, description = "Problem `id-reused`")
@@ -372,7 +372,7 @@ struct PlanBody {
     details: SeatDetails,
 }
 
-/// Add a plan.
+/// Add a seating plan.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/plans/{plan}", tag = "openings",
     security(("operator" = [])),
@@ -380,10 +380,10 @@ struct PlanBody {
     request_body = PlanBody,
     responses(
         (status = 201, description = "Added", body = PlanAnswer),
-        (status = 200, description = "Was added by the same request before"),
+        (status = 200, description = "Already added by the same request"),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `wrong-state`: the opening is closed"),
-        (status = 422, description = "Problem `id-reused`: a plan never changes")
+        (status = 422, description = "Problem `id-reused`: plans are immutable")
     )
 )]
 async fn add_plan(

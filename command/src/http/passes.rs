@@ -17,9 +17,9 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
     OpenApiRouter::new().routes(routes!(key_set))
 }
 
-/// The public keys of passes, as a JSON Web Key Set.
+/// Get the public keys that verify passes, as a JSON Web Key Set.
 ///
-/// A key is published long before it signs, and for a while after.
+/// A key is published well before it is first used for signing, and remains published for a while afterwards.
 #[utoipa::path(
     get, path = "/.well-known/jwks.json", tag = "queue",
     responses((status = 200, description = "The keys", body = KeySetAnswer))

@@ -18,25 +18,25 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
     OpenApiRouter::new().routes(routes!(start, end))
 }
 
-/// Begin to pay for a hold: its seats stay as they are.
+/// Start a payment, which locks the hold's seats against swaps.
 ///
-/// Whoever sends somebody to a payment page sends this first, and takes the
-/// sum from the answer's seats. They can be swapped again when the payment has
-/// ended without money; the hold ends when it does.
+/// Call this before sending the visitor to a payment page, and calculate the total from the seats in the response.
+/// If the payment fails, the seats can be swapped again. The hold can still expire.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", tag = "seats",
     security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
     params(
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
-        ("payment" = uuid::Uuid, Path, description = "One attempt to pay; made by the client")
+        ("payment" = uuid::Uuid, Path, description = "Client-generated id of one payment attempt")
     ),
     request_body = Nothing,
     responses(
-        (status = 201, description = "Under way; the hold as it is now", body = HoldAnswer),
-        (status = 200, description = "Was begun by the same request before"),
+        (status = 201, description = "Payment started; returns the current hold", body = HoldAnswer),
+        (status = 200, description = "Already started by the same request"),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-hold`, also when it is another visitor's"),
-        (status = 409, description = "Problem `hold-over`, `hold-booked`, `too-many-choices` or `id-in-use`; `too-many-seats`: with what the person has booked the payment would have to go back"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
+        (status = 409, description = "Problem `hold-over`, `hold-booked`, `too-many-choices` or `id-in-use`; \
+            `too-many-seats`: given the person's existing bookings, the payment would have to be refunded"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]
@@ -49,13 +49,13 @@ async fn start(
     state.decide(opening, None, actor, Command::StartPayment { hold, payment }).await
 }
 
-/// A payment ended without money, and can bring none any more.
+/// Report that a payment has failed permanently.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", tag = "seats",
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path), ("payment" = uuid::Uuid, Path)),
     responses(
-        (status = 200, description = "Ended, now or before; the hold as it is now", body = HoldAnswer),
+        (status = 200, description = "Ended, now or earlier; returns the current hold", body = HoldAnswer),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold`")
     )
 )]

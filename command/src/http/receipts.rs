@@ -44,20 +44,20 @@ pub(super) fn keys(state: &CommandState) -> Result<&ReceiptKeys, Problem> {
     state.receipts.as_deref().filter(|keys| !keys.ring().is_empty()).ok_or_else(none)
 }
 
-/// Get a receipt of the place in line.
+/// Get a receipt for a place in the queue.
 ///
-/// It names the ticket, its number, and the chain value of the opening's log: whoever
-/// keeps it can show later that the log was changed (`usher audit receipt`). It opens
-/// nothing and may be shown to anybody. A page asks for it once it has a ticket, and not
-/// while everybody joins.
+/// The receipt contains the ticket, its number and the hash chain value of the opening's log. Its holder can later
+/// prove that the log was altered (`usher audit receipt`). It grants no access and is safe to share. Clients should
+/// request it once they have a ticket, but not during the peak of joins.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/tickets/{ticket}/receipt", tag = "queue",
     security(("visitor" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     request_body = Nothing,
     responses(
-        (status = 200, description = "As it is now", body = ReceiptAnswer),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`; `not-found` where no receipts are given")
+        (status = 200, description = "A receipt for the current state", body = ReceiptAnswer),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`; `not-found` if receipts are \
+            disabled")
     )
 )]
 async fn receipt(
@@ -79,14 +79,14 @@ async fn receipt(
     answer::respond(&opening, partition, reply)
 }
 
-/// The public keys of receipts, as a JSON Web Key Set.
+/// Get the public keys that verify receipts, as a JSON Web Key Set.
 ///
-/// They are none of the keys of passes, and stay published for good.
+/// They are separate from the pass keys, and remain published indefinitely.
 #[utoipa::path(
     get, path = "/.well-known/usher-receipts.json", tag = "queue", operation_id = "receipt_keys",
     responses(
         (status = 200, description = "The keys", body = KeySetAnswer),
-        (status = 404, description = "Problem `not-found`: no receipts are given")
+        (status = 404, description = "Problem `not-found`: receipts are disabled")
     )
 )]
 async fn key_set(State(state): State<Shared>) -> Result<([(HeaderName, HeaderValue); 2], Bytes), Problem> {

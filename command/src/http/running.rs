@@ -35,7 +35,7 @@ macro_rules! state_change {
             params(("opening" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
             request_body = Nothing,
             responses(
-                (status = 200, description = "It is so, now or before; the opening", body = OpeningAnswer),
+                (status = 200, description = "Applied, now or earlier; returns the opening", body = OpeningAnswer),
                 (status = 404, description = "Problem `unknown-opening`"),
                 (status = 409, description = "Problem `wrong-state`"),
                 (status = 422, description = "Problem `id-reused`")
@@ -54,19 +54,19 @@ macro_rules! state_change {
 }
 
 state_change!(
-    /// Stop admissions.
+    /// Pause admissions.
     pause, "/v1/openings/{opening}/pause", Command::Pause
 );
 state_change!(
-    /// Go on with admissions.
+    /// Resume admissions.
     resume, "/v1/openings/{opening}/resume", Command::Resume
 );
 state_change!(
-    /// Take no new joins; who is in line is served.
+    /// Stop accepting joins, and keep admitting visitors who are already queued.
     drain, "/v1/openings/{opening}/drain", Command::Drain
 );
 state_change!(
-    /// Close for good; live holds may finish.
+    /// Close the opening permanently. Active holds can still be completed.
     close, "/v1/openings/{opening}/close", Command::Close
 );
 
@@ -80,7 +80,7 @@ struct MessageBody {
     message: Option<String>,
 }
 
-/// Say something to everybody.
+/// Set the message shown to all visitors.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/message", tag = "openings",
     security(("operator" = [])),
@@ -112,15 +112,15 @@ struct AdmissionBody {
     count: u32,
 }
 
-/// Admit by hand, ignoring the rate, never the capacity.
+/// Admit visitors manually, bypassing the admission rate but not the capacity.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/admissions/{admission}", tag = "openings",
     security(("operator" = [])),
-    params(("opening" = String, Path), ("admission" = uuid::Uuid, Path, description = "Made by the client")),
+    params(("opening" = String, Path), ("admission" = uuid::Uuid, Path, description = "Client-generated id")),
     request_body = AdmissionBody,
     responses(
-        (status = 201, description = "Admitted; perhaps fewer than asked for", body = AdmissionAnswer),
-        (status = 200, description = "Were admitted by the same request before"),
+        (status = 201, description = "Admitted, possibly fewer than requested", body = AdmissionAnswer),
+        (status = 200, description = "Already admitted by the same request"),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `nothing-to-admit` with free slots and present visitors; `wrong-state`"),
         (status = 422, description = "Problem `id-reused`")

@@ -48,7 +48,7 @@ struct ShowingFields {
 
 /// Add a showing.
 ///
-/// It may have the id of one that was called off before anything was sold.
+/// It can reuse the id of a showing that was cancelled before its first booking.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/showings/{showing}", tag = "openings",
     security(("operator" = [])),
@@ -56,10 +56,10 @@ struct ShowingFields {
     request_body = ShowingFields,
     responses(
         (status = 201, description = "Added", body = ShowingAnswer),
-        (status = 200, description = "Was added by the same request before"),
+        (status = 200, description = "Already added by the same request"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-plan`"),
         (status = 409, description = "Problem `wrong-state`: the opening is closed"),
-        (status = 422, description = "Problem `id-reused`: the showing is there already, and is changed by PATCH")
+        (status = 422, description = "Problem `id-reused`: the showing already exists; use PATCH to change it")
     )
 )]
 async fn add_showing(
@@ -114,18 +114,18 @@ struct ShowingChanges {
     plan: Option<PlanName>,
 }
 
-/// Correct a showing, postpone it, give it another hall, or call it off.
+/// Update, reschedule or cancel a showing, or change its hall.
 ///
-/// Its id stays. Bookings are kept when it is postponed.
+/// The id does not change. Rescheduling keeps the bookings.
 #[utoipa::path(
     patch, path = "/v1/openings/{opening}/showings/{showing}", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path), ("showing" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body = ShowingChanges,
     responses(
-        (status = 200, description = "The showing as it is now", body = ShowingAnswer),
+        (status = 200, description = "The current showing", body = ShowingAnswer),
         (status = 404, description = "Problem `unknown-opening`, `unknown-showing` or `unknown-plan`"),
-        (status = 409, description = "Problem `hall-in-use` names a seat that the plan does not keep"),
+        (status = 409, description = "Problem `hall-in-use` identifies a seat that the new plan does not preserve"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]
@@ -159,17 +159,17 @@ struct SeatChanges {
     reason: Option<String>,
 }
 
-/// Put seats of a showing on sale, or take free ones off it: all of them or none.
+/// Put a showing's seats on sale, or block free seats, atomically.
 #[utoipa::path(
     patch, path = "/v1/openings/{opening}/showings/{showing}/seats", tag = "openings",
     security(("operator" = [])),
     params(("opening" = String, Path), ("showing" = String, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
     request_body(content = SeatChanges, example = json!({"free": ["A1", "A2"]})),
     responses(
-        (status = 200, description = "The showing; its seats are as asked for", body = ShowingAnswer),
+        (status = 200, description = "Seats updated; returns the showing", body = ShowingAnswer),
         (status = 404, description = "Problem `unknown-opening` or `unknown-showing`"),
-        (status = 409, description = "Problem `seats-taken` names each seat that somebody has"),
-        (status = 422, description = "Problem `unknown-seats` names them; `invalid`; `id-reused`")
+        (status = 409, description = "Problem `seats-taken` lists each held or booked seat"),
+        (status = 422, description = "Problem `unknown-seats` lists the seats; `invalid`; `id-reused`")
     )
 )]
 async fn change_seats(

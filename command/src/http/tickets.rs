@@ -53,24 +53,25 @@ struct JoinBody {
 
 /// Join the queue.
 ///
-/// The ticket is the lower-case hexadecimal SHA-256 of the visitor's secret
-/// of 32 random bytes. The same ticket again answers with what it is now.
+/// The ticket is the lower-case hexadecimal SHA-256 of the visitor's secret of 32 random bytes. Joining again with
+/// the same ticket returns its current state.
 ///
-/// Where the policy asks for claims, each person has one place: another ticket
-/// with a claim of the same person takes the place over, number and all, and
-/// the earlier ticket has left.
+/// If the policy requires claims, each person has one place. A new ticket with a claim for the same person takes
+/// over the place and its number, and the earlier ticket is marked as left.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/tickets/{ticket}", tag = "queue",
     params(("opening" = String, Path), ("ticket" = String, Path)),
     request_body = JoinBody,
     responses(
-        (status = 201, description = "Joined; no number yet in the lobby", body = TicketAnswer),
-        (status = 200, description = "Had joined before; the ticket as it is now"),
+        (status = 201, description = "Joined; tickets in the lobby have no number yet", body = TicketAnswer),
+        (status = 200, description = "Already joined; returns the current ticket"),
         (status = 403, description = "Problem `claim-needed`; `claim-refused` with a reason: malformed, too-large, algorithm, issuer, unknown-key, signature, audience, expired, not-yet-valid or subject"),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with the state of the person's ticket, or `too-many-tickets`"),
-        (status = 410, description = "Problem `subjects-destroyed`: the opening is long over"),
-        (status = 429, description = "Problem `too-many-joins`: from one address, or into one opening; `RateLimit` headers say the limit"),
+        (status = 410, description = "Problem `subjects-destroyed`: the opening ended long ago, and its subject \
+            key was destroyed"),
+        (status = 429, description = "Problem `too-many-joins`: the per-address or per-opening rate limit was \
+            exceeded; `RateLimit` headers give the limit"),
         (status = 503, description = "Problem `claims-unavailable`")
     )
 )]
@@ -135,13 +136,13 @@ async fn has_no_subjects(state: &CommandState, opening: &OpeningId) -> Result<bo
     }
 }
 
-/// Leave for good.
+/// Leave the queue permanently.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/tickets/{ticket}", tag = "queue",
     security(("visitor" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
-        (status = 200, description = "Left; the ticket as it is now", body = TicketAnswer),
+        (status = 200, description = "Left; returns the current ticket", body = TicketAnswer),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`")
     )
 )]
@@ -153,22 +154,22 @@ async fn leave(
     answer::as_change(state.decide(opening, None, actor, Command::Leave { ticket }).await)
 }
 
-/// Say that the visitor is there.
+/// Send a heartbeat.
 ///
-/// To be said again after `next_in_s` seconds, which grow with the distance
-/// to the front. Who is silent three times as long, and at most the policy's
-/// `away_after_s`, is away: skipped at admissions, with the place kept. Who
-/// was away is back in their old place a moment after they are heard of; the
-/// answer says `away` once more, and to come again soon. Joining and every
-/// command with the visitor's secret count, too. It is no command: it needs no
-/// key and may be repeated.
+/// Send the next one after `next_in_s` seconds; the interval grows with the distance from the front. After three
+/// intervals without a heartbeat, or the policy's `away_after_s` if that is shorter, the visitor is marked away:
+/// skipped for admission, but keeping their place. An away visitor returns to that place shortly after a heartbeat,
+/// whose response still says `away` and gives a short interval.
+///
+/// Joining, and every command with the visitor's secret, also count as heartbeats. A heartbeat is not a command: it
+/// needs no idempotency key and is safe to repeat.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/tickets/{ticket}/presence", tag = "queue",
     security(("visitor" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     request_body = Nothing,
     responses(
-        (status = 200, description = "Noted; the ticket's state by the log", body = PresenceAnswer),
+        (status = 200, description = "Recorded; returns the ticket's state according to the log", body = PresenceAnswer),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
         (status = 410, description = "Problem `gone`: the ticket is done, left or spent")
     )
@@ -190,9 +191,9 @@ async fn presence(
 
 /// Enter the seat window.
 ///
-/// The pass shows a booking site that the visitor is inside; it is good for a
-/// minute at most and never beyond the visit, and asking again while inside
-/// gives a fresh one. Sites check it by the keys at `/.well-known/jwks.json`.
+/// The pass proves to a booking site that the visitor is inside. It is valid for at most a minute, and never beyond
+/// the visit. Repeat the request while inside to get a new pass. Sites verify it with the keys at
+/// `/.well-known/jwks.json`.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/tickets/{ticket}/entry", tag = "queue",
     security(("visitor" = [])),
@@ -200,11 +201,11 @@ async fn presence(
     request_body = Nothing,
     responses(
         (status = 201, description = "Entered", body = EntryAnswer),
-        (status = 200, description = "Is inside already; with a fresh pass"),
+        (status = 200, description = "Already inside; returns a new pass"),
         (status = 403, description = "Problem `not-your-turn` with state, number, position and serving number"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
         (status = 409, description = "Problem `wrong-state`: the opening is closed"),
-        (status = 410, description = "Problem `gone`: the visit is over")
+        (status = 410, description = "Problem `gone`: the visit has ended")
     )
 )]
 async fn enter(
@@ -218,13 +219,13 @@ async fn enter(
     answer::admit(&state.passes, &opening, partition, reply)
 }
 
-/// Leave the seat window; live holds are released.
+/// Leave the seat window and release active holds.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/tickets/{ticket}/entry", tag = "queue",
     security(("visitor" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
-        (status = 200, description = "Left the seat window, now or before", body = EntryAnswer),
+        (status = 200, description = "Left the seat window, now or earlier", body = EntryAnswer),
         (status = 403, description = "Problem `not-inside`"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`")
     )

@@ -186,16 +186,16 @@ impl List for Bookings {
     }
 }
 
-/// An opening's bookings, for its staff, its doors and its shop.
+/// List an opening's bookings, for staff, doors and the shop.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/bookings", tag = "seats",
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), Bookings, Manner),
     responses(
-        (status = 200, description = "As they are now, by id",
+        (status = 200, description = "Current state, ordered by id",
          content((BookingsDocument = "application/json"), (String = "text/csv"))),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 422, description = "Problem `invalid`: no page has so many")
+        (status = 422, description = "Problem `invalid`: the page size is out of range")
     )
 )]
 pub(super) async fn bookings(

@@ -130,16 +130,16 @@ impl List for Holds {
     }
 }
 
-/// An opening's holds, for its staff and its shop.
+/// List an opening's holds, for staff and the shop.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/holds", tag = "seats",
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), Holds, Manner),
     responses(
-        (status = 200, description = "As they are now, by id",
+        (status = 200, description = "Current state, ordered by id",
          content((HoldsDocument = "application/json"), (String = "text/csv"))),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 422, description = "Problem `invalid`: no page has so many")
+        (status = 422, description = "Problem `invalid`: the page size is out of range")
     )
 )]
 pub(super) async fn holds(

@@ -147,16 +147,16 @@ impl List for Refunds {
     }
 }
 
-/// An opening's refunds: each cancellation, and each payment that became no booking.
+/// List an opening's refunds: every cancellation, and every payment that booked nothing.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/refunds", tag = "seats",
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), Refunds, Manner),
     responses(
-        (status = 200, description = "As they are now, by id",
+        (status = 200, description = "Current state, ordered by id",
          content((RefundsDocument = "application/json"), (String = "text/csv"))),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 422, description = "Problem `invalid`: no page has so many")
+        (status = 422, description = "Problem `invalid`: the page size is out of range")
     )
 )]
 pub(super) async fn refunds(

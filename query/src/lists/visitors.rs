@@ -103,16 +103,16 @@ impl List for Visitors {
     }
 }
 
-/// An opening's visitors. A place that was taken over with another ticket is listed once.
+/// List an opening's visitors. A place that another ticket took over is listed once.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/visitors", tag = "queue",
     security(("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), Visitors, Manner),
     responses(
-        (status = 200, description = "As they are now, by id",
+        (status = 200, description = "Current state, ordered by id",
          content((VisitorsDocument = "application/json"), (String = "text/csv"))),
         (status = 403, description = "Problem `forbidden`"),
-        (status = 422, description = "Problem `invalid`: no page has so many")
+        (status = 422, description = "Problem `invalid`: the page size is out of range")
     )
 )]
 pub(super) async fn visitors(

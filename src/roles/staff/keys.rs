@@ -127,12 +127,12 @@ fn revoke(register: &mut Register, name: &str, keys: &Keys, by: &KeyConfig) -> R
     Ok(())
 }
 
-/// All keys, with what they may do.
+/// List all API keys and their permissions.
 #[utoipa::path(
     get, path = "/v1/keys", tag = "keys",
     security(("operator" = [])),
     responses(
-        (status = 200, description = "Withdrawn ones too", body = KeysDocument),
+        (status = 200, description = "All keys, including revoked ones", body = KeysDocument),
         (status = 503, description = "Problem `keys-unavailable`")
     )
 )]
@@ -167,13 +167,13 @@ struct MadeKeyDocument {
     key: String,
 }
 
-/// Makes a key. If the answer gets lost, withdraw it and make another.
+/// Create an API key. If the response is lost, revoke the key and create another.
 #[utoipa::path(
     post, path = "/v1/keys", tag = "keys",
     security(("operator" = [])),
     request_body = KeyBody,
     responses(
-        (status = 201, description = "Made; other instances take it after two seconds", body = MadeKeyDocument),
+        (status = 201, description = "Created; other instances accept it after two seconds", body = MadeKeyDocument),
         (status = 409, description = "Problem `name-taken`, `too-many-keys` or `keys-not-kept`"),
         (status = 503, description = "Problem `keys-unavailable`")
     )
@@ -201,13 +201,13 @@ async fn make_key(
     Ok((StatusCode::CREATED, [(header::CACHE_CONTROL, "no-store")], Json(made)).into_response())
 }
 
-/// Withdraws a key for good, also one of the settings. Safe to repeat.
+/// Permanently revoke an API key, including one from the settings. Safe to retry.
 #[utoipa::path(
     delete, path = "/v1/keys/{name}", tag = "keys",
     security(("operator" = [])),
     params(("name" = String, Path)),
     responses(
-        (status = 200, description = "Withdrawn; other instances refuse it after two seconds", body = KeysDocument),
+        (status = 200, description = "Revoked; other instances reject it after two seconds", body = KeysDocument),
         (status = 404, description = "Problem `not-found`"),
         (status = 409, description = "Problem `own-key` or `keys-not-kept`"),
         (status = 503, description = "Problem `keys-unavailable`")

@@ -44,12 +44,12 @@ struct PlanCheckBody {
     decimal: Option<Decimal>,
 }
 
-/// Says what is understood of a plan and its prices, or all that is wrong. Changes nothing.
+/// Validate a plan and its prices, returning the parsed result or all errors. Changes nothing.
 #[utoipa::path(
     post, path = "/v1/plan-checks", tag = "console",
     security(("operator" = [])),
     request_body = PlanCheckBody,
-    responses((status = 200, description = "Checked; the files are good if there are no `faults`", body = Understood))
+    responses((status = 200, description = "Checked; the files are valid if `faults` is empty", body = Understood))
 )]
 async fn check_plan(
     State(checks): State<Checks>,

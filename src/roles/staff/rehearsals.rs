@@ -75,14 +75,14 @@ struct RehearsalBody {
     seconds: Option<u32>,
 }
 
-/// Plays an opening that is not scheduled yet, apart from all real ones. Ending the request ends it.
+/// Rehearse a draft opening, isolated from real openings. Aborting the request stops the rehearsal.
 #[utoipa::path(
     post, path = "/v1/rehearsals", tag = "console",
     security(("operator" = [])),
     request_body = RehearsalBody,
     responses(
         (status = 200, body = String, content_type = "application/x-ndjson",
-            description = "Lines of JSON, and empty ones: `progress` each second, and last `report` or `failed`"),
+            description = "JSON Lines, with blank lines: `progress` every second, then `report` or `failed`"),
         (status = 409, description = "Problem `rehearsal-running`"),
         (status = 503, description = "Problem `rehearsal-unavailable`")
     )

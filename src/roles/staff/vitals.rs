@@ -171,11 +171,11 @@ async fn clock_off_ms(database: Option<&Database>) -> Option<i64> {
     Some((asked - theirs).max(theirs - Timestamp::now().0).max(0))
 }
 
-/// Rate, errors and latency of the instance that answers, and what is wrong with it.
+/// Get the responding instance's request rate, errors, latency and health problems.
 #[utoipa::path(
     get, path = "/v1/vitals", tag = "console",
     security(("operator" = [])),
-    responses((status = 200, description = "Of the last half minute", body = VitalsDocument))
+    responses((status = 200, description = "Figures for the last 30 seconds", body = VitalsDocument))
 )]
 async fn vitals(
     State(state): State<Arc<Vitals>>,
@@ -194,11 +194,11 @@ async fn vitals(
     }))
 }
 
-/// The same by a method that a balancer takes to an instance of `command`. Changes nothing.
+/// Get the same figures by POST, which a load balancer routes to a `command` instance. Changes nothing.
 #[utoipa::path(
     post, path = "/v1/vitals", tag = "console",
     security(("operator" = [])),
-    responses((status = 200, description = "Of the last half minute", body = VitalsDocument))
+    responses((status = 200, description = "Figures for the last 30 seconds", body = VitalsDocument))
 )]
 async fn vitals_of_commands(
     state: State<Arc<Vitals>>,
