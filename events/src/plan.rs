@@ -140,7 +140,7 @@ pub enum SeatKind {
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = Price))]
 pub struct Money {
-    /// Minor units, as ISO 4217 has them: won for KRW, cents for EUR.
+    /// Minor units as defined by ISO 4217: won for KRW, cents for EUR.
     #[cfg_attr(feature = "schema", schema(example = 19_000))]
     pub amount: u64,
     /// ISO 4217 code.

@@ -42,12 +42,11 @@ pub const MAX_TICKETS_EVER: u32 = 4_000_000;
 #[serde(default, deny_unknown_fields)]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema), schema(as = RulesDocument))]
 pub struct Policy {
-    /// The most visitors admitted or inside the seat window at once.
+    /// Maximum number of visitors admitted or inside the seat window at once.
     #[garde(range(min = 1, max = 1_000_000))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 200))]
     pub capacity: u32,
-    /// The most admissions a minute, evenly spread; null: only the capacity
-    /// limits.
+    /// Maximum admissions per minute, evenly spread. If null, only the capacity applies.
     #[garde(inner(range(min = 1, max = 1_000_000)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
     pub admissions_per_minute: Option<u32>,
@@ -55,21 +54,20 @@ pub struct Policy {
     #[garde(range(min = 5, max = 3_600))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 120))]
     pub enter_within_s: u32,
-    /// Seconds a visit lasts, unless a live hold lasts longer. New holds begin
-    /// within them.
+    /// Length of a visit in seconds, unless an active hold lasts longer. New holds must start within this time.
     #[garde(range(min = 10, max = 86_400))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
     pub stay_for_s: u32,
-    /// Seconds a hold lasts, and each extension of it.
+    /// Length of a hold, and of each extension, in seconds.
     #[garde(range(min = 5, max = 86_400))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 300))]
     pub hold_for_s: u32,
-    /// How many times one visitor may make holds last longer, all together.
+    /// Maximum number of extensions per visitor, across all holds.
     #[garde(range(max = 10))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 1))]
     pub max_extensions: u32,
-    /// The most seats one person may hold and have booked in the opening, over
-    /// all showings, and over all of their tickets where claims name people.
+    /// Maximum number of held and booked seats per person in the opening, across all showings and, if claims
+    /// identify people, across all of their queue tickets.
     #[garde(range(min = 1, max = 100))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 4))]
     pub max_seats: u32,
@@ -77,38 +75,35 @@ pub struct Policy {
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true, value_type = String, example = "merchant"))]
     pub payment: Payment,
-    /// Seconds after a hold's end in which a payment still books, if every
-    /// seat is still free.
+    /// Seconds after a hold expires during which a payment can still book it, if every seat is still free.
     #[garde(range(max = 604_800))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
     pub late_payment_grace_s: u32,
-    /// Seconds of silence after which a waiting visitor is away, at most.
+    /// Maximum seconds without a heartbeat before a waiting visitor is marked away.
     #[garde(range(min = 10, max = 86_400))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
     pub away_after_s: u32,
-    /// Missed admissions that a ticket survives; the next one spends it.
+    /// Admissions that a visitor can miss. After one more, the ticket is spent.
     #[garde(range(max = 100))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 1))]
     pub misses: u32,
-    /// The most visitors who are in line or inside at once, away or not. Who
-    /// left, or had their turn, makes room.
+    /// Maximum number of visitors queueing or inside at once, including those who are away. Visitors who have left
+    /// or had their turn do not count.
     #[garde(range(min = 1, max = 2_000_000))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 2_000_000))]
     pub max_tickets: u32,
-    /// Whether a hold may leave a single free seat only when no choice of its
-    /// size leaves none.
+    /// Whether to refuse a hold that leaves an isolated free seat, if another selection of its size would not.
     #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub no_single_seat: bool,
-    /// Seconds before a showing starts until which wheelchair places are for
-    /// who needs them; null: they always are for everybody.
+    /// Wheelchair spaces are reserved for wheelchair users until this many seconds before a showing starts. If
+    /// null, they are never reserved.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(max = 31_536_000)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 7200))]
     pub wheelchair_until_s: Option<u32>,
-    /// Whether a companion place is held only with its wheelchair place, until
-    /// that is for everybody.
+    /// Whether a companion seat can be held only with its wheelchair space, until that space is on general sale.
     #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
@@ -119,32 +114,30 @@ pub struct Policy {
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true, value_type = String, example = "anyone"))]
     pub join: Join,
-    /// Whether a payment is booked only with the seats that it is for, so that
-    /// nobody swaps them for dearer ones meanwhile.
+    /// Whether a booking must list the seats that were paid for, which prevents swapping them for more expensive
+    /// ones during payment.
     #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub booking_names_seats: bool,
-    /// Until how many seconds after its beginning a showing is sold: 0 until it
-    /// begins, -1800 until half an hour before.
+    /// Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier.
     #[serde(skip_serializing_if = "is_a_day")]
     #[garde(range(min = -2_592_000, max = 31_536_000))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 0))]
     pub sold_until_s: i32,
-    /// Whether people are called in only as long as seats are left for them: nobody
-    /// comes into a hall that is sold out.
+    /// Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale.
     #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub only_while_seats_last: bool,
-    /// Whether a visit goes on after a booking, until its time is over or the
-    /// person has `max_seats`: who may have four may book two and then two.
+    /// Whether a visit continues after a booking, until it expires or the person has `max_seats`. With a limit of
+    /// four, a visitor can book two seats and then two more.
     #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub books_again: bool,
-    /// Seconds before a showing begins until which visitors may cancel what they
-    /// booked; null: only the merchant and operators do.
+    /// Visitors can cancel their own bookings until this many seconds before a showing starts. If null, only the
+    /// merchant and operators can cancel.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[garde(inner(range(max = 31_536_000)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 86_400))]

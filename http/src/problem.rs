@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 /// What every problem's `type` begins with; its stable kind follows.
 pub const TYPE_PREFIX: &str = "urn:usher:problem:";
 
-/// A problem document: a stable `type`, and the facts that a program needs.
+/// A problem document, with a stable `type` and machine-readable details.
 #[derive(Debug, Clone, PartialEq, Serialize, utoipa::ToSchema)]
 #[schema(example = json!({
     "type": "urn:usher:problem:not-found",
@@ -21,24 +21,24 @@ pub const TYPE_PREFIX: &str = "urn:usher:problem:";
     "as_of": "3.1042"
 }))]
 pub struct Problem {
-    /// `urn:usher:problem:` and the stable kind.
+    /// `urn:usher:problem:` followed by a stable name.
     #[serde(rename = "type", serialize_with = "as_urn")]
     #[schema(value_type = String)]
     kind: &'static str,
-    /// What the kind means.
+    /// Human-readable summary of the problem type.
     title: &'static str,
     /// The HTTP status.
     #[serde(serialize_with = "as_number")]
     #[schema(value_type = u16)]
     status: StatusCode,
-    /// What happened this time.
+    /// Explanation of this occurrence.
     #[serde(skip_serializing_if = "str::is_empty")]
     #[schema(required = false)]
     detail: Box<str>,
-    /// When to try again, in seconds; the same as the `Retry-After` header.
+    /// Seconds to wait before retrying; the same as the `Retry-After` header.
     #[serde(skip_serializing_if = "Option::is_none")]
     retry_after_s: Option<u64>,
-    /// What a program needs to know, by kind.
+    /// Machine-readable details, depending on the problem type.
     #[serde(flatten)]
     #[schema(value_type = Object)]
     facts: Map<String, Value>,

@@ -31,16 +31,16 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 #[serde(deny_unknown_fields)]
 struct Nothing {}
 
-/// Whose key this is.
+/// The calling API key.
 #[derive(Serialize, utoipa::ToSchema)]
 struct ConsoleDocument {
-    /// The name of the key, as acts name it.
+    /// Key name, as recorded in staff actions.
     #[schema(example = "box-office")]
     name: String,
     role: KeyKind,
-    /// What it may do.
+    /// The key's permissions.
     may: Vec<Right>,
-    /// Only in openings whose ids begin with one of these; empty: in all.
+    /// Opening id prefixes that the key is restricted to; empty if unrestricted.
     #[schema(example = json!(["concert-"]))]
     prefixes: Vec<String>,
 }
@@ -65,10 +65,10 @@ async fn console(
     json(&ConsoleDocument { name, role: key.kind, may: key.rights().collect(), prefixes })
 }
 
-/// One act of an operator.
+/// A staff action.
 #[derive(Serialize, utoipa::ToSchema)]
 struct ActDocument {
-    /// When.
+    /// Time of the action.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:02:00Z")]
     at: Timestamp,
@@ -78,12 +78,12 @@ struct ActDocument {
     /// The event's type.
     #[schema(example = "PolicyChanged")]
     what: String,
-    /// What a person would ask next; may be empty.
+    /// Human-readable details; may be empty.
     #[schema(example = "capacity 300")]
     detail: String,
 }
 
-/// What operators did, newest first.
+/// Staff actions, newest first.
 #[derive(Serialize, utoipa::ToSchema)]
 struct ActsDocument {
     acts: Vec<ActDocument>,
@@ -119,26 +119,26 @@ async fn acts(
     json(&ActsDocument { acts: acts.collect(), as_of: AsOf::one(partition, found.position) })
 }
 
-/// How far a view is.
+/// A view's position and lag.
 #[derive(Serialize, utoipa::ToSchema)]
 struct ViewDocument {
-    /// The next offset of the opening's partition that it applies.
+    /// The next offset that the view will apply from the opening's partition.
     #[schema(value_type = u64, example = 1042)]
     position: Offset,
-    /// How many records the log has more; null: nobody ever looked.
+    /// Lag behind the log, in records; null if never measured.
     #[schema(required = true, example = 0)]
     behind: Option<u64>,
-    /// When its projector looked. Every second while it runs: an old time
-    /// says that nobody knows how far the view is behind.
+    /// When the projector last measured the lag, which it does every second while running. An old timestamp means
+    /// that the current lag is unknown.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:04:32Z")]
     seen_at: Option<Timestamp>,
 }
 
-/// How far the views of the opening's partition are.
+/// The position and lag of the views of the opening's partition.
 #[derive(Serialize, utoipa::ToSchema)]
 struct ViewsDocument {
-    /// By projection: `queue`, `booking`, and whichever others run.
+    /// By projection: `queue`, `booking`, and any others that are running.
     views: BTreeMap<String, ViewDocument>,
     /// The server's clock, to compare `seen_at` with.
     #[serde(with = "rfc3339")]

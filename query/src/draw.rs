@@ -41,50 +41,49 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(draw)).routes(routes!(cohort)).routes(routes!(proof))
 }
 
-/// The draw's data; hashes are lower-case hex, and null before they exist.
+/// The draw's published data. Hashes are lower-case hexadecimal, and null until available.
 #[derive(Serialize, ToSchema)]
 struct DrawDocument<'a> {
     /// SHA-256 of the seed.
     #[schema(value_type = String, example = "66687aadf862bd776c8fc18b8e9f8e20089714856ee233b3902a591d0d5f2925")]
     seed_commitment: &'a Hash,
-    /// Which of the operator's keys the seed derives from.
+    /// Id of the operator's draw key from which the seed is derived.
     #[schema(example = "2026-a")]
     draw_key_id: &'a str,
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     seed: Option<&'a Hash>,
-    /// Null: none was named, and the draw proves nothing against who knows
-    /// the operator's key.
+    /// Null if the opening has no beacon. The draw then gives no guarantee against anyone who knows the draw key.
     #[schema(required = true)]
     beacon: Option<BeaconDocument<'a>>,
-    /// Over the cohort in ascending order, by RFC 6962.
+    /// RFC 6962 Merkle root of the cohort in ascending order.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     cohort_root: Option<&'a Hash>,
-    /// Over the cohort in drawn order.
+    /// Merkle root of the cohort in drawn order.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     order_root: Option<&'a Hash>,
-    /// How many are in the cohort.
+    /// Number of tickets in the cohort.
     #[schema(required = true, example = json!(null))]
     count: Option<u32>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
 
-/// The public randomness that the draw waits for.
+/// The public randomness beacon that the draw waits for.
 #[derive(Serialize, ToSchema)]
 struct BeaconDocument<'a> {
     #[schema(example = "drand-quicknet")]
     source: &'a str,
-    /// The round whose value is taken, and no other.
+    /// The only round that the draw accepts.
     #[schema(example = 15_750_000)]
     round: u64,
-    /// When that round comes out.
+    /// When the round is published.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:00:09Z")]
     round_at: Timestamp,
-    /// What the round came out as, verified; in hexadecimal.
+    /// The round's verified signature, in hexadecimal.
     #[schema(required = true, example = json!(null))]
     signature: Option<&'a str>,
-    /// SHA-256 of the signature: what the draw takes.
+    /// SHA-256 of the signature, used as input to the draw.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     randomness: Option<&'a Hash>,
 }
@@ -199,10 +198,10 @@ fn raw(tickets: Arc<[Ticket]>) -> Response {
     response
 }
 
-/// A leaf's place and the way up from it.
+/// A Merkle inclusion proof.
 #[derive(Serialize, ToSchema)]
 struct InclusionDocument {
-    /// The leaf's place, from 0; in the drawn order the number minus one.
+    /// Leaf index, from 0. In the drawn order, this is the ticket's number minus one.
     #[schema(example = 2099)]
     index: usize,
     /// Sibling hashes from the leaf up: the audit path of RFC 6962.
@@ -213,19 +212,18 @@ struct InclusionDocument {
     path: Vec<Hash>,
 }
 
-/// Both proofs of a ticket.
+/// A ticket's two inclusion proofs.
 #[derive(Serialize, ToSchema)]
 struct ProofDocument {
-    /// The ticket in the cohort: another than was asked for, when that one
-    /// took its place over.
+    /// The ticket in the cohort. Differs from the requested ticket if that one took over its place.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
-    /// How many are in the cohort.
+    /// Number of tickets in the cohort.
     #[schema(example = 8912)]
     count: usize,
-    /// That it was in the cohort.
+    /// Proof of inclusion in the cohort.
     cohort: InclusionDocument,
-    /// Where it was drawn; null before the draw.
+    /// Proof of the drawn position; null before the draw.
     #[schema(required = true)]
     order: Option<InclusionDocument>,
     #[schema(value_type = String, example = "3.1042")]

@@ -31,7 +31,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(flow))
 }
 
-/// What happened in some seconds.
+/// Counts for one time bucket.
 #[derive(Serialize, ToSchema)]
 struct BucketDocument {
     #[serde(with = "rfc3339")]
@@ -43,41 +43,40 @@ struct BucketDocument {
     admitted: u32,
 }
 
-/// Somebody in line whose turn is expected in about a minute.
+/// A waiting visitor whose admission is expected in about a minute.
 ///
-/// Who notes when the serving number reaches theirs knows how good estimates
-/// are.
+/// Record when the serving number reaches their number to measure the accuracy of estimates.
 #[derive(Serialize, ToSchema)]
 struct WatchedDocument {
     #[schema(example = 1860)]
     number: u32,
-    /// How many present visitors are ahead.
+    /// Number of present visitors ahead.
     #[schema(example = 609)]
     ahead: u32,
     eta: Eta,
 }
 
-/// How visitors flow through an opening.
+/// An opening's visitor flow statistics.
 #[derive(Serialize, ToSchema)]
 struct FlowDocument {
-    /// Who ever joined.
+    /// Total number of visitors who joined.
     #[schema(example = 10_160)]
     joined: u32,
-    /// All admissions, also the second ones of who had missed the first.
+    /// Total admissions, including repeat admissions after a miss.
     #[schema(example = 1310)]
     admitted: u32,
-    /// Who ever entered the seat window.
+    /// Total number of visitors who entered the seat window.
     #[schema(example = 1188)]
     entered: u32,
-    /// Admissions that were missed.
+    /// Number of missed admissions.
     #[schema(example = 70)]
     missed: u32,
-    /// How long a bucket is, in seconds.
+    /// Bucket length in seconds.
     #[schema(example = 10)]
     bucket_s: u32,
-    /// The last five minutes, oldest first; the last bucket is not over yet.
+    /// The last five minutes, oldest first. The last bucket is incomplete.
     buckets: Vec<BucketDocument>,
-    /// Null while nobody waits whose turn could be estimated.
+    /// Null if no waiting visitor has an estimate.
     #[schema(required = true)]
     watched: Option<WatchedDocument>,
     #[schema(value_type = String, example = "3.1042")]

@@ -33,32 +33,32 @@ pub(crate) fn read_bookings(of: &'static str) {
     metrics::counter!("usher_booking_view_reads_total", "of" => of).increment(1);
 }
 
-/// A screening.
+/// A showing.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ShowingDocument {
     #[schema(example = "gangnam-1-1900")]
     showing: String,
     #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
     title: String,
-    /// The same in other languages, where it is known.
+    /// Translations of the title, if any.
     #[serde(skip_serializing_if = "Titles::is_empty")]
     #[schema(value_type = std::collections::BTreeMap<String, String>, required = false, example = json!({"ko": "루멘 강남 1관, 19:00"}))]
     titles: Titles,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-02T10:00:00Z")]
     starts_at: Timestamp,
-    /// The venue's time zone, by its IANA name, where it is known.
+    /// The venue's IANA time zone, if known.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Asia/Seoul")]
     time_zone: Option<String>,
-    /// Its hall's plan.
+    /// Name of the hall's seating plan.
     #[schema(example = "gangnam-1")]
     plan: String,
-    /// Only where it was called off.
+    /// Present only if the showing is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     cancelled: bool,
-    /// Seats of the kind `house` that are on sale all the same, where there are some.
+    /// `house` seats that have been released for sale, if any.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<String>, required = false, example = json!(["H7"]))]
     released: BTreeSet<SeatId>,

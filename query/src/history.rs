@@ -46,60 +46,60 @@ impl From<Seats> for ShowingSeats {
     }
 }
 
-/// Something that happened.
+/// An event in a visitor's history.
 #[derive(Serialize, ToSchema)]
 struct HappenedDocument {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:20Z")]
     at: Timestamp,
-    /// The event's type, as `docs/log.md` lists them.
+    /// Event type, as listed in `docs/log.md`.
     #[schema(example = "VisitorsAdmitted")]
     event: String,
-    /// Where the log says so.
+    /// Position of the record in the log.
     #[schema(value_type = String, example = "3.1041")]
     record: AsOf,
-    /// What the ticket was then, where the event's type leaves it open.
+    /// The ticket's state at the time, if the event type does not imply it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, required = false)]
     state: Option<TicketState>,
-    /// The number that it had.
+    /// The ticket's number at the time.
     #[serde(skip_serializing_if = "Option::is_none")]
     number: Option<u32>,
-    /// Until when to come in, to leave, or to pay.
+    /// Deadline to enter, leave or pay.
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, required = false)]
     until: Option<Timestamp>,
-    /// The seats that it is about.
+    /// The affected seats.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     seats: Vec<ShowingSeats>,
-    /// What people read out of the booking.
+    /// Human-readable booking reference.
     #[serde(skip_serializing_if = "Option::is_none")]
     reference: Option<String>,
-    /// Why money has to go back.
+    /// Reason why a refund is due.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, required = false)]
     refund: Option<RefundReason>,
-    /// Where the guests came in.
+    /// The door at which the guests checked in.
     #[serde(skip_serializing_if = "Option::is_none")]
     door: Option<String>,
 }
 
-/// What happened to a visitor.
+/// A visitor's history.
 #[derive(Serialize, ToSchema)]
 struct HistoryDocument<'a> {
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: &'a Ticket,
-    /// The rank in line; null in the lobby.
+    /// Rank in the queue; null in the lobby.
     #[schema(required = true, example = 2100)]
     number: Option<u32>,
-    /// How many were drawn: the first numbers are theirs. Null before the draw.
+    /// Number of tickets in the draw, which received the first numbers. Null before the draw.
     #[schema(required = true, example = 8_000)]
     drawn: Option<u32>,
-    /// The greatest number that was called so far.
+    /// The highest number admitted so far.
     #[schema(example = 1310)]
     serving_number: u32,
-    /// In order; the newest 200.
+    /// The latest 200 events, in order.
     events: Vec<HappenedDocument>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,

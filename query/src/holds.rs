@@ -28,7 +28,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(hold)).routes(routes!(booking))
 }
 
-/// A hold as it is now.
+/// A hold's current state.
 #[derive(Serialize, ToSchema)]
 struct HoldDocument {
     #[schema(value_type = uuid::Uuid)]
@@ -40,12 +40,12 @@ struct HoldDocument {
     showing: ShowingId,
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
-    /// What people call them, and what each costs.
+    /// Each seat's label and price.
     places: Vec<Place>,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: Timestamp,
-    /// The booking that it became; null before.
+    /// The resulting booking; null until booked.
     #[schema(value_type = Option<uuid::Uuid>, required = true, example = json!(null))]
     booking: Option<BookingId>,
     #[schema(value_type = String, example = "3.1042")]
@@ -94,7 +94,7 @@ async fn hold(
     })
 }
 
-/// A booking as it is now.
+/// A booking's current state.
 #[derive(Serialize, ToSchema)]
 struct BookingDocument {
     #[schema(value_type = uuid::Uuid)]
@@ -102,24 +102,24 @@ struct BookingDocument {
     /// booked or cancelled.
     #[schema(value_type = String, example = "booked")]
     state: BookingState,
-    /// The hold that became it.
+    /// The hold that was booked.
     #[schema(value_type = uuid::Uuid)]
     hold: HoldId,
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
-    /// Those that are still booked.
+    /// The seats that are still booked.
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
-    /// What people call them, and what each costs.
+    /// Each seat's label and price.
     places: Vec<Place>,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
-    /// What people read out, with a check letter; unique in the opening.
+    /// Human-readable booking reference, with a check letter; unique within the opening.
     #[schema(required = true, example = "K7M-4QXA")]
     reference: Option<String>,
-    /// Whether the payment came after the hold's end.
+    /// Whether the payment arrived after the hold expired.
     late: bool,
-    /// When its guests came in, once they have.
+    /// The booking's check-ins, if any.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     check_ins: Vec<CameInDocument>,

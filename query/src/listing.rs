@@ -43,13 +43,13 @@ pub(crate) struct ListQuery {
     after: Option<AsOf>,
 }
 
-/// The openings that were asked for.
+/// The matching openings.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct OpeningsDocument<'a> {
-    /// Each with its status, by id.
+    /// The status of each opening, ordered by id.
     #[schema(value_type = Vec<StatusDocument<'static>>)]
     openings: Vec<Box<RawValue>>,
-    /// On a page alone: the `cursor` of the next one; null after the last.
+    /// The `cursor` of the next page; null on the last page. Present only when paginating.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "concert-2026")]
     next: Option<Option<&'a OpeningId>>,

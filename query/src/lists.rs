@@ -77,21 +77,21 @@ enum Format {
     Csv,
 }
 
-/// How a list is wanted, whichever it is.
+/// Parameters common to all lists.
 #[derive(Debug, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 struct Manner {
-    /// A page of so many, at most 1,000
+    /// Page size, at most 1,000
     limit: Option<usize>,
-    /// `next` of the page before
+    /// `next` from the previous page
     cursor: Option<String>,
-    /// `json`, or `csv`: all rows at once, as a file that Excel opens in every language
+    /// `json`, or `csv` for all rows in one file that Excel opens in any locale
     #[param(value_type = Option<String>)]
     format: Option<Format>,
-    /// `point`, or `comma`: how amounts are written in a file
+    /// Decimal separator for amounts in CSV: `point` or `comma`
     #[param(value_type = Option<String>)]
     decimal: Option<Decimal>,
-    /// An `as_of`: wait until the answer has it
+    /// An `as_of` token: wait until the view reaches it
     #[param(value_type = Option<String>)]
     after: Option<AsOf>,
 }

@@ -39,7 +39,7 @@ struct StatusQuery {
 struct ShowingsDocument<'a> {
     #[schema(value_type = Vec<ShowingDocument>)]
     showings: &'a RawValue,
-    /// As a compact status tells it: another one is another list.
+    /// Version of the list, as in the compact status. It changes when the list does.
     #[schema(example = "3f1b6c0d9a27e854")]
     showings_version: &'a str,
     #[schema(value_type = String, example = "3.1042")]

@@ -53,16 +53,15 @@ const BUCKET_S: f64 = BUCKET_MS as f64 / 1_000.0;
 /// An estimate with bounds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 pub(crate) struct Eta {
-    /// At the pace of the last minutes.
+    /// Estimate at the admission rate of the last few minutes.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:20:00Z")]
     expected: Timestamp,
-    /// If it goes as fast as that pace varies.
+    /// Earliest estimate, given the variation in that rate.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:18:30Z")]
     early: Timestamp,
-    /// If it goes as slowly; not after the opening closes, unless it is
-    /// expected to be later.
+    /// Latest estimate. Capped at the opening's closing time, unless the expected time is later.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:22:10Z")]
     late: Timestamp,

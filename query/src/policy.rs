@@ -48,7 +48,7 @@ struct RulesDocument {
     cancel_until_s: Option<u32>,
 }
 
-/// An opening's rules.
+/// An opening's policy.
 #[derive(Serialize, ToSchema)]
 struct PolicyDocument {
     #[schema(value_type = Policy)]

@@ -27,7 +27,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(report))
 }
 
-/// How many places in line got how far, as in `funnel_v1`.
+/// Number of queue places that reached each stage, as in `funnel_v1`.
 #[derive(Serialize, ToSchema)]
 struct Funnel {
     #[schema(example = 4193)]
@@ -38,7 +38,7 @@ struct Funnel {
     entered: u64,
     #[schema(example = 565)]
     held: u64,
-    /// Cancelled later or not.
+    /// Includes bookings that were later cancelled.
     #[schema(example = 457)]
     booked: u64,
 }
@@ -46,7 +46,7 @@ struct Funnel {
 /// Commands that were refused for one reason, as in `refusals_v1`.
 #[derive(Serialize, ToSchema)]
 struct RefusalCount {
-    /// The problem's type, without its urn.
+    /// Problem type, without the URN prefix.
     #[schema(example = "seats-taken")]
     reason: String,
     #[schema(example = 1204)]
@@ -58,7 +58,7 @@ struct RefusalCount {
 struct SoldMinute {
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
-    /// Its beginning.
+    /// Start of the minute.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:00Z")]
     minute: Timestamp,
@@ -66,12 +66,12 @@ struct SoldMinute {
     booked: u64,
     #[schema(example = 2)]
     cancelled: u64,
-    /// Booked at its end, the house's too.
+    /// Seats booked as of the end of the minute, including house bookings.
     #[schema(example = 61)]
     sold: u64,
 }
 
-/// How many refunds there are.
+/// Refund counts.
 #[derive(Serialize, ToSchema)]
 struct RefundCounts {
     #[schema(example = 5)]
@@ -80,13 +80,13 @@ struct RefundCounts {
     paid: u64,
 }
 
-/// How an opening went so far.
+/// An opening's results so far.
 #[derive(Serialize, ToSchema)]
 struct OpeningReport<'a> {
     total: &'a SalesTotal,
     showings: &'a [ShowingSales],
     funnel: Funnel,
-    /// The most frequent first. The log counts them about once a minute.
+    /// Most frequent first. Counts are written to the log about once a minute.
     refusals: Vec<RefusalCount>,
     /// By showing and minute.
     sell_through: Vec<SoldMinute>,

@@ -33,7 +33,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(sales))
 }
 
-/// Seats and guests.
+/// Seat and guest totals.
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct SalesTotal {
     #[serde(flatten)]
@@ -42,20 +42,20 @@ pub(crate) struct SalesTotal {
     door: DoorFigures,
 }
 
-/// What is sold of a showing.
+/// A showing's sales.
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct ShowingSales {
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
-    /// Whether it was called off.
+    /// Whether the showing is cancelled.
     cancelled: bool,
     #[serde(flatten)]
     total: SalesTotal,
-    /// By name.
+    /// Ordered by name.
     categories: Vec<CategoryFigures>,
 }
 
-/// What is sold in an opening.
+/// An opening's sales.
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct Sales {
     pub(crate) total: SalesTotal,

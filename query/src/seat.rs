@@ -28,24 +28,24 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(seat))
 }
 
-/// Something that happened to a seat.
+/// An event in a seat's history.
 #[derive(Serialize, ToSchema)]
 struct SeatStepDocument {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:20Z")]
     at: Timestamp,
-    /// The event's type, as `docs/log.md` lists them.
+    /// Event type, as listed in `docs/log.md`.
     #[schema(example = "SeatsBlocked")]
     event: String,
-    /// What the seat was after it.
+    /// The seat's state after the event.
     #[schema(value_type = String, example = "blocked")]
     state: SeatState,
-    /// Who took it or gave it up; of the house it is all zeros.
+    /// The queue ticket that took or released the seat; all zeros for the house.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     ticket: Option<Ticket>,
     #[schema(value_type = Option<uuid::Uuid>, required = true, example = json!(null))]
     booking: Option<BookingId>,
-    /// The name of the staff's key that did it.
+    /// Name of the staff key that performed the action.
     #[schema(required = true, example = "box-office-1")]
     by: Option<String>,
     #[schema(required = true, example = "a camera")]
@@ -67,13 +67,13 @@ struct StaffSeatDocument {
     /// free, held, booked or blocked.
     #[schema(value_type = String, example = "blocked")]
     state: SeatState,
-    /// house, wheelchair, companion or restricted_view; null too where the house has released it.
+    /// house, wheelchair, companion or restricted_view. Also null for a released house seat.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     kind: Option<SeatKind>,
-    /// Why it is blocked.
+    /// Reason why the seat is blocked.
     #[schema(required = true, example = "a camera")]
     reason: Option<String>,
-    /// Until when its plan blocks it.
+    /// Release time, until which the plan blocks the seat.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     sold_from: Option<Timestamp>,
@@ -81,7 +81,7 @@ struct StaffSeatDocument {
     hold: Option<ListedHold>,
     #[schema(required = true)]
     booking: Option<ListedBooking>,
-    /// In order; the newest 100.
+    /// The latest 100 events, in order.
     history: Vec<SeatStepDocument>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,

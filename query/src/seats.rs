@@ -42,7 +42,7 @@ struct SeatsQuery {
 /// A seat.
 #[derive(Serialize, ToSchema)]
 struct SeatDocument<'a> {
-    /// Its `seat_guid`.
+    /// The `seat_guid`.
     #[schema(value_type = String, example = "G7")]
     seat: &'a SeatId,
     /// free, held, booked or blocked.
@@ -50,27 +50,26 @@ struct SeatDocument<'a> {
     state: SeatState,
 }
 
-/// The seats of a showing, or those of them that changed.
+/// A showing's seats, or only those that changed.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SeatsDocument<'a> {
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: &'a ShowingId,
-    /// Counts the changes: `?since=` this tells what changes from here on.
+    /// Change counter. Pass it as `?since=` to get later changes.
     #[schema(example = 417)]
     version: u64,
-    /// The version that the changes follow; not in a whole map.
+    /// Base version of the changes. Omitted from a full map.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 411)]
     since: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
-    /// Not in a compact map.
+    /// Omitted from a compact map.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Vec<SeatDocument<'static>>>)]
     seats: Option<&'a RawValue>,
-    /// In a compact map alone: a letter for each seat of the plan, in the
-    /// order of their `seat_guid`s as UTF-8 bytes: `f` free, `h` held, `b`
-    /// booked, `x` blocked. 50 kB for 50,000 seats.
+    /// Only in a compact map: one letter per seat of the plan, ordered by `seat_guid` as UTF-8 bytes: `f` free, `h`
+    /// held, `b` booked, `x` blocked. 50 kB for 50,000 seats.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, example = "ffhhbbbfx")]
     states: Option<&'a str>,
@@ -262,7 +261,7 @@ async fn seats(
     answer.ok_or_else(|| not_there("version of the showing"))
 }
 
-/// A hall.
+/// A hall's seating plan.
 #[derive(Serialize, ToSchema)]
 struct PlanDocument<'a> {
     #[schema(value_type = String, example = "gangnam-1")]
@@ -270,11 +269,11 @@ struct PlanDocument<'a> {
     /// In pretix's seating-plan format.
     #[schema(value_type = Map<String, Value>, example = json!({"name": "Lumen Gangnam, hall 1", "zones": []}))]
     seating: &'a Seating,
-    /// Kinds, blocked seats, seats that are sold later, and prices.
+    /// Seat kinds, blocked seats, later releases and prices.
     #[schema(value_type = Map<String, Value>, example = json!({"kinds": {"G8": "companion"}}))]
     details: &'a SeatDetails,
-    /// On which side of the seats people look: `top`, `bottom`, `left`, `right` or
-    /// `middle`, where the plan says or draws it; null: the first row is in front.
+    /// The side that the audience faces, if the plan specifies or draws it: `top`, `bottom`, `left`, `right` or
+    /// `middle`. If null, the first row is the front.
     #[schema(value_type = Option<String>, required = true, example = "top")]
     front: Option<Front>,
     /// Whether the stage, the screen or the court is among the drawn areas.

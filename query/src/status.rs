@@ -56,7 +56,7 @@ pub(crate) struct Status {
     compact: OnceLock<Ready>,
 }
 
-/// How many seats there are, over all showings.
+/// Seat counts across all showings.
 #[derive(Debug, Clone, Copy, Serialize, ToSchema)]
 struct SeatCountsDocument {
     #[schema(example = 812)]
@@ -77,69 +77,67 @@ impl SeatCountsDocument {
     }
 }
 
-/// What admissions are limited by.
+/// Admission limits.
 #[derive(Serialize, ToSchema)]
 struct Rate {
-    /// The most admissions a minute; null: only the capacity limits.
+    /// Maximum admissions per minute. If null, only the capacity applies.
     #[schema(required = true, example = 600)]
     limit_per_minute: Option<u32>,
-    /// How many may be admitted or inside at once.
+    /// Maximum number of visitors admitted or inside at once.
     #[schema(example = 200)]
     capacity: u32,
-    /// Admissions of the last five minutes in which there were some.
+    /// Number of admissions in the last five minutes that had any.
     #[schema(example = 2950)]
     admitted_in_last_5_min: u32,
 }
 
-/// What estimates are made of.
+/// Inputs for wait estimates.
 ///
-/// Somebody with `n` present visitors ahead is admitted after about
-/// `(n + 1) / per_minute` minutes.
+/// A visitor with `n` present visitors ahead is admitted after about `(n + 1) / per_minute` minutes.
 #[derive(Serialize, ToSchema)]
 struct Estimate {
-    /// `measured`: the admissions of the last minutes; `policy`: what the
-    /// rules allow, as long as too few are measured.
+    /// `measured`: based on admissions in the last few minutes. `policy`: based on what the policy allows, until
+    /// enough admissions have been measured.
     #[schema(example = "measured")]
     basis: &'static str,
-    /// How long was measured, in seconds.
+    /// Length of the measurement period in seconds.
     #[schema(example = 290)]
     measured_s: u32,
-    /// Admissions in that time.
+    /// Admissions in that period.
     #[schema(example = 2950)]
     admitted: u32,
-    /// Admissions a minute.
+    /// Admissions per minute.
     #[schema(example = 610.3)]
     per_minute: f64,
-    /// The same if it goes as slowly as what was measured varies.
+    /// Lower bound of the rate, given the measured variation.
     #[schema(example = 585.0)]
     slowest_per_minute: f64,
-    /// The same if it goes as fast; null: nothing limits it.
+    /// Upper bound of the rate; null if unbounded.
     #[schema(required = true, example = 635.7)]
     fastest_per_minute: Option<f64>,
 }
 
-/// What a visitor may do in the seat window.
+/// The rules for visitors in the seat window.
 #[derive(Serialize, ToSchema)]
 struct Rules {
-    /// `merchant`: the merchant confirms a hold, after it has the money;
-    /// `none`: the visitor does, and nothing is paid.
+    /// `merchant`: the merchant confirms a hold after payment. `none`: the visitor confirms it without payment.
     #[schema(value_type = String, example = "merchant")]
     payment: Payment,
-    /// The most seats that one visitor may hold and have booked.
+    /// Maximum number of held and booked seats per visitor.
     #[schema(example = 4)]
     max_seats: u32,
-    /// How many times one visitor may make holds last longer, all together.
+    /// Maximum number of extensions per visitor, across all holds.
     #[schema(example = 1)]
     max_extensions: u32,
-    /// Until how many seconds after its beginning a showing is sold.
+    /// Seconds after a showing starts at which sales stop.
     #[schema(example = 0)]
     sold_until_s: i32,
-    /// How often somebody may miss their turn and keep the place.
+    /// Admissions that a visitor can miss without losing their place.
     #[schema(example = 1)]
     misses: u32,
-    /// Whether a visit goes on after a booking.
+    /// Whether a visit continues after a booking.
     books_again: bool,
-    /// Until how many seconds before a showing visitors may cancel; null: never.
+    /// Visitors can cancel until this many seconds before a showing. If null, they cannot cancel.
     #[schema(required = true, example = 86_400)]
     cancel_until_s: Option<u32>,
 }
@@ -152,8 +150,8 @@ enum Listed<'a> {
     Elsewhere([(); 0]),
 }
 
-/// An opening's status: the same bytes for everyone who asks within a second.
-/// `ETag` tells what it says, apart from `server_time` and `as_of`.
+/// An opening's status, byte-identical for all requests within a second. `ETag` covers all fields except
+/// `server_time` and `as_of`.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct StatusDocument<'a> {
     #[schema(value_type = String, example = "concert-2026")]
@@ -163,11 +161,11 @@ pub(crate) struct StatusDocument<'a> {
     state: OpeningState,
     #[schema(example = "Northern Lights: the concert film")]
     title: &'a str,
-    /// The same in other languages, where it is known.
+    /// Translations of the title, if any.
     #[serde(skip_serializing_if = "Titles::is_empty")]
     #[schema(value_type = std::collections::BTreeMap<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: &'a Titles,
-    /// Only where its visitors are played, by `usher rehearse`.
+    /// Present only if the visitors are simulated by `usher rehearse`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
     rehearsal: bool,
@@ -175,15 +173,14 @@ pub(crate) struct StatusDocument<'a> {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:00:00Z")]
     opens_at: Timestamp,
-    /// When it starts to drain by itself.
+    /// When the opening starts draining automatically.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = json!(null))]
     drains_at: Option<Timestamp>,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T15:00:00Z")]
     closes_at: Timestamp,
-    /// The greatest number admitted so far: whoever is at or below it asks
-    /// for their own ticket.
+    /// The highest number admitted so far. Visitors at or below it should fetch their own ticket.
     #[schema(example = 1250)]
     serving_number: u32,
     #[schema(example = 0)]
@@ -203,35 +200,34 @@ pub(crate) struct StatusDocument<'a> {
     #[schema(example = 50)]
     spent: u32,
     seats: SeatCountsDocument,
-    /// Whether nobody who came in now would find a seat: all are taken, kept, or not
-    /// sold any more. What is held may come back.
+    /// Whether a visitor entering now would find no seat, because all are taken, reserved or no longer on sale.
+    /// Held seats may become available again.
     #[schema(example = false)]
     sold_out: bool,
     rules: Rules,
     rate: Rate,
-    /// Null while nobody is admitted.
+    /// Null while no visitors are being admitted.
     #[schema(required = true)]
     estimate: Option<Estimate>,
-    /// The operator's word to everybody.
+    /// The operator's message to all visitors.
     #[schema(required = true, example = json!(null))]
     message: Option<&'a str>,
-    /// Empty in a compact status, whatever there is.
+    /// Always empty in a compact status.
     #[schema(value_type = Vec<ShowingDocument>)]
     showings: Listed<'a>,
-    /// In a compact status alone: which list of showings there is. When it is
-    /// another one, `.../showings` tells it.
+    /// Only in a compact status: the version of the list of showings. When it changes, fetch `.../showings`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "3f1b6c0d9a27e854")]
     showings_version: Option<&'a str>,
-    /// When to ask again, in milliseconds: longer the more people wait.
+    /// Polling interval in milliseconds. It grows with the number of waiting visitors.
     #[schema(example = 10_640)]
     poll_after_ms: u32,
-    /// How much of `poll_after_ms` each client adds at random, from 0 to this
-    /// part of it. It is the client's, as everyone gets the same bytes.
+    /// Each client adds a random delay, from 0 to this fraction of `poll_after_ms`. Jitter is applied by the client
+    /// because all clients get the same response.
     #[schema(example = 0.25)]
     poll_jitter: f64,
-    /// The server's clock when this was made. Whoever has it already is
-    /// answered 304 as long as the rest is the same: then `Date` is the clock.
+    /// Server time when the response was generated. A conditional request gets 304 while the other fields are
+    /// unchanged; use the `Date` header as the clock then.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:04:32.118Z")]
     server_time: Timestamp,

@@ -25,7 +25,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(ticket))
 }
 
-/// Where a ticket stands.
+/// A queue ticket's state and position.
 #[derive(Serialize, ToSchema)]
 struct TicketDocument<'a> {
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
@@ -33,40 +33,37 @@ struct TicketDocument<'a> {
     /// lobby, waiting, away, admitted, inside, done, left or spent.
     #[schema(value_type = String, example = "waiting")]
     state: TicketState,
-    /// The rank in line; null in the lobby.
+    /// Rank in the queue; null in the lobby.
     #[schema(required = true, example = 2100)]
     number: Option<u32>,
-    /// How many present visitors are ahead, plus one; only in line.
+    /// Number of present visitors ahead, plus one. Only while queueing.
     #[schema(required = true, example = 843)]
     position: Option<u32>,
-    /// How many present visitors are ahead; only in line.
+    /// Number of present visitors ahead. Only while queueing.
     #[schema(required = true, example = 842)]
     ahead: Option<u32>,
-    /// When the turn may come; only while waiting, and while visitors are
-    /// admitted.
+    /// Estimated admission time. Only while waiting, and while visitors are being admitted.
     #[schema(required = true)]
     eta: Option<Eta>,
-    /// How likely a seat is free when the turn comes, from 0 to 1 in tenths, by
-    /// what those before took; only while waiting, and once some have been.
+    /// Probability that a seat is free on admission, from 0 to 1 in tenths, based on what earlier visitors took.
+    /// Only while waiting, and once some visitors have had their turn.
     #[schema(required = true, example = 0.6)]
     chance: Option<f64>,
-    /// Until when to enter; only once admitted.
+    /// Deadline to enter. Only once admitted.
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, required = false)]
     enter_by: Option<Timestamp>,
-    /// Until when to leave; only inside.
+    /// Deadline to leave. Only while inside.
     #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime, required = false)]
     leave_by: Option<Timestamp>,
-    /// Who took the place over: the same person, with another ticket.
+    /// The same person's other ticket, which took over this place.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, required = false)]
     moved_to: Option<Ticket>,
-    /// When to ask again, in milliseconds, and `poll_jitter` of the opening's
-    /// status more; seldom far back in the line. In between the status tells
-    /// enough: of those who were ahead about as many are left as there are
-    /// numbers between `serving_number` and this one, and when it is reached
-    /// the turn may have come.
+    /// Polling interval in milliseconds, longer further back in the queue. Add the status's `poll_jitter`. Between
+    /// polls, use the status: the gap between `serving_number` and this ticket's number approximates how many
+    /// visitors are still ahead, and once it closes the visitor may have been admitted.
     #[schema(example = 2_084)]
     poll_after_ms: u32,
     #[schema(value_type = String, example = "3.1042")]

@@ -12,24 +12,24 @@ use crate::text_file;
 /// The most faults that are told: nobody mends more by hand.
 pub(super) const MOST_FAULTS: usize = 1_000;
 
-/// What was understood, and what was not.
+/// The parsed plan and prices, and any errors.
 #[derive(Debug, Default, Serialize, utoipa::ToSchema)]
 #[schema(as = PlanCheckDocument)]
 pub(crate) struct Understood {
-    /// As plans are added to an opening. Null where it has faults; without the table where that has some.
+    /// The plan, ready to add to an opening. Null if it has errors. Excludes the price table if that has errors.
     #[schema(value_type = Option<Object>, required = true)]
     pub(super) plan: Option<Plan>,
-    /// How many seats it has.
+    /// Number of seats.
     seats: usize,
-    /// The lines of the table that were understood.
+    /// The successfully parsed lines of the price table.
     pub(super) prices: Vec<PriceLine>,
     /// Categories with seats that have no price.
     pub(super) unpriced: BTreeSet<String>,
-    /// The first 1,000; none: all is well.
+    /// The first 1,000 errors; empty if the files are valid.
     pub(super) faults: Vec<Fault>,
 }
 
-/// Which of the two files.
+/// The file that contains the error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = CheckedFile)]
@@ -38,7 +38,7 @@ pub(super) enum File {
     Prices,
 }
 
-/// What sort of fault it is.
+/// Error type.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = FileFaultKind)]
@@ -53,20 +53,20 @@ pub(super) enum Kind {
     Ambiguous,
 }
 
-/// What is wrong, and where.
+/// A validation error and its location.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = FileFault)]
 pub(super) struct Fault {
     pub(super) file: File,
     pub(super) kind: Kind,
-    /// Where in the plan.
+    /// Path within the plan.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) path: Option<String>,
-    /// Where in the table, from 1.
+    /// Line number in the price table, from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) line: Option<usize>,
     pub(super) problem: String,
-    /// What an ambiguous amount may mean.
+    /// Possible interpretations of an ambiguous amount.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) readings: Vec<Reading>,
 }

@@ -30,7 +30,7 @@ pub(crate) struct Hints {
     pub(crate) decimal: Option<Decimal>,
 }
 
-/// What has a price.
+/// What a price applies to.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 pub(super) enum Priced {
@@ -61,12 +61,12 @@ impl fmt::Display for Priced {
     }
 }
 
-/// A line of the table, and what it says.
+/// A parsed line of the price table.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 pub(super) struct PriceLine {
-    /// From 1.
+    /// Line number, from 1.
     line: usize,
-    /// Its cells, as they stand in the file.
+    /// The line's cells, as written in the file.
     text: String,
     #[serde(flatten)]
     pub(super) of: Priced,

@@ -154,7 +154,7 @@ fn away(error: OutboxError) -> Problem {
     Problem::unavailable("outbox-unavailable", "the outbox of webhooks cannot be reached now")
 }
 
-/// A webhook that waits, or that is not sent again by itself.
+/// A pending or dead-lettered webhook.
 #[derive(Serialize, utoipa::ToSchema)]
 struct WebhookDocument {
     /// The CloudEvent's id.
@@ -162,11 +162,11 @@ struct WebhookDocument {
     id: String,
     #[schema(value_type = String, example = "booking.confirmed")]
     r#type: Kind,
-    /// Since when it waits: when it happened, or when it was redriven.
+    /// When it was queued: the time of the event, or of the redrive.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:02:00Z")]
     since: Timestamp,
-    /// How often it was sent in vain.
+    /// Number of failed delivery attempts.
     #[schema(example = 3)]
     attempts: u32,
     /// Why the last attempt failed.
@@ -181,19 +181,19 @@ impl From<Message> for WebhookDocument {
     }
 }
 
-/// What one receiver is to be told of an opening.
+/// One receiver's undelivered webhooks for an opening.
 #[derive(Serialize, utoipa::ToSchema)]
 struct ReceiverDocument {
     /// The receiver's name in the settings.
     #[schema(example = "shop")]
     receiver: String,
-    /// How many webhooks wait.
+    /// Number of pending webhooks.
     waiting: u64,
-    /// The one that is sent next.
+    /// The next webhook to be sent.
     next: Option<WebhookDocument>,
-    /// How many are dead letters.
+    /// Number of dead letters.
     dead_count: u64,
-    /// The first 100 of them, in order.
+    /// The first 100 dead letters, in order.
     dead: Vec<WebhookDocument>,
 }
 
@@ -235,7 +235,7 @@ async fn webhooks(
     Ok(axum::Json(WebhooksDocument { receivers }).into_response())
 }
 
-/// How many dead letters wait again.
+/// The number of dead letters queued for delivery again.
 #[derive(Serialize, utoipa::ToSchema)]
 struct RedrivenDocument {
     #[schema(example = 3)]

@@ -22,17 +22,17 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
     OpenApiRouter::new().routes(routes!(bring))
 }
 
-/// The public randomness that the draw waits for.
+/// The public randomness beacon that the draw waits for.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct NamedBeacon {
     /// `drand-quicknet`.
     #[schema(example = "drand-quicknet")]
     source: String,
-    /// The round that is taken, and no other.
+    /// The only round that the draw accepts.
     #[schema(example = 26_500_000)]
     round: u64,
-    /// When that round comes out; after the opening opens.
+    /// When the round is published, which is after the opening opens.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:29:24Z")]
     round_at: Timestamp,
@@ -44,19 +44,19 @@ impl From<NamedBeacon> for Beacon {
     }
 }
 
-/// A round as drand's relays answer it.
+/// A round as returned by drand's relays.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Round {
-    /// Which round; the one that was named.
+    /// Round number; must match the opening's beacon round.
     #[schema(example = 1000)]
     pub round: u64,
-    /// Its signature: 96 hexadecimal digits.
+    /// The round's signature: 96 hexadecimal digits.
     #[schema(
         example = "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39"
     )]
     pub signature: String,
-    /// SHA-256 of the signature; may be left out.
+    /// SHA-256 of the signature; optional.
     #[serde(default)]
     #[schema(
         value_type = Option<String>,

@@ -23,19 +23,18 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
         .routes(routes!(pay_back))
 }
 
-/// Which hold was paid for, and by which payment.
+/// The hold to book, and its payment.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct BookingBody {
-    /// The hold.
+    /// Hold id.
     #[schema(value_type = uuid::Uuid)]
     hold: HoldId,
-    /// The merchant's payment, opaque: up to 255 printable characters.
+    /// The merchant's opaque payment reference: up to 255 printable characters.
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
-    /// What was paid for, by `seat_guid`. If the hold has other seats by then,
-    /// a refund is due; without this, whatever it has is booked, and where the
-    /// opening's rules have `booking_names_seats`, nothing.
+    /// The seats that were paid for, by `seat_guid`. If the hold's seats differ, a refund is due. If omitted, the
+    /// hold's current seats are booked. Required if the policy sets `booking_names_seats`.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, example = json!(["G7", "G8"]))]
     seats: Option<Vec<SeatId>>,
@@ -133,14 +132,14 @@ async fn cancel_seat(
     answer::as_change(state.decide(opening, None, actor, command).await)
 }
 
-/// Where a booking's guests sit from now on.
+/// A booking's new seats.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MoveBody {
-    /// All of its seats: as many as it has, at the same prices.
+    /// All seats after the move: the same number, at the same prices.
     #[schema(value_type = Vec<String>, example = json!(["G8", "G9"]))]
     seats: Vec<SeatId>,
-    /// Why nobody else is to get the seats that it leaves; without it they go on sale.
+    /// Reason for blocking the vacated seats. If omitted, they go on sale.
     #[schema(example = "the backrest is broken")]
     block: Option<String>,
 }

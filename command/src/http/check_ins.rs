@@ -20,20 +20,20 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
     OpenApiRouter::new().routes(routes!(check_in))
 }
 
-/// Who stands at which door.
+/// The booking to check in, and the door.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct CheckInBody {
     /// The ticket's signed code.
     code: Option<String>,
-    /// Or the booking's reference as people type it; its id where it has none.
+    /// Instead of a code: the booking reference as typed by a user, or the booking id if it has no reference.
     reference: Option<String>,
-    /// The showing that this door is for; without it, any.
+    /// The showing that this door admits to. If omitted, any showing is accepted.
     #[schema(value_type = Option<String>)]
     showing: Option<ShowingId>,
-    /// What the door is called; without it, as its key is.
+    /// Door name. Defaults to the API key's name.
     door: Option<String>,
-    /// When a door without a network let them in.
+    /// When an offline door checked the guests in.
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime)]
     at: Option<Timestamp>,

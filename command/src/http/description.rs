@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::{ObjectBuilder, OpenApi, Required, Type};
 
-/// An opening as it is now.
+/// An opening's current state.
 #[derive(ToSchema)]
 pub(super) struct OpeningAnswer {
     #[schema(example = "concert-2026")]
@@ -23,20 +23,20 @@ pub(super) struct OpeningAnswer {
     state: String,
     #[schema(example = "Northern Lights: the concert film")]
     title: String,
-    /// The same in other languages, where it is known.
+    /// Translations of the title, if any.
     #[schema(required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: BTreeMap<String, String>,
     #[schema(format = DateTime, example = "2026-03-01T11:00:00Z")]
     opens_at: String,
-    /// When it starts to drain by itself.
+    /// When the opening starts draining automatically.
     #[schema(format = DateTime, required = true, example = json!(null))]
     drains_at: Option<String>,
     #[schema(format = DateTime, required = true, example = "2026-03-01T15:00:00Z")]
     closes_at: Option<String>,
-    /// A word to everybody.
+    /// A message shown to all visitors.
     #[schema(required = true, example = json!(null))]
     message: Option<String>,
-    /// The rules in force.
+    /// The current policy.
     #[schema(example = json!({
         "capacity": 200, "admissions_per_minute": 600, "enter_within_s": 120, "stay_for_s": 600,
         "hold_for_s": 300, "max_extensions": 1, "max_seats": 4, "payment": "merchant",
@@ -48,58 +48,58 @@ pub(super) struct OpeningAnswer {
     as_of: String,
 }
 
-/// A plan that is there now.
+/// A stored seating plan.
 #[derive(ToSchema)]
 pub(super) struct PlanAnswer {
     #[schema(example = "gangnam-1")]
     plan: String,
-    /// How many seats it has.
+    /// Number of seats.
     #[schema(example = 320)]
     seats: u32,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
-/// A showing that is there now.
+/// A showing's current state.
 #[derive(ToSchema)]
 pub(super) struct ShowingAnswer {
     #[schema(example = "gangnam-1-1900")]
     showing: String,
     #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
     title: String,
-    /// The same in other languages, where it is known.
+    /// Translations of the title, if any.
     #[schema(required = false)]
     titles: BTreeMap<String, String>,
     #[schema(format = DateTime, example = "2026-03-02T10:00:00Z")]
     starts_at: String,
-    /// The venue's, where it is known.
+    /// The venue's time zone, if known.
     #[schema(required = false, example = "Asia/Seoul")]
     time_zone: Option<String>,
-    /// Whether it was called off.
+    /// Whether the showing is cancelled.
     cancelled: bool,
     #[schema(example = "gangnam-1")]
     plan: String,
-    /// How many seats it has.
+    /// Number of seats.
     #[schema(example = 320)]
     seats: u32,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
-/// How many were admitted.
+/// The result of a manual admission.
 #[derive(ToSchema)]
 pub(super) struct AdmissionAnswer {
     admission: uuid::Uuid,
     #[schema(example = 50)]
     count: u32,
-    /// The greatest number admitted so far.
+    /// The highest number admitted so far.
     #[schema(example = 1250)]
     serving_number: u32,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
-/// A ticket as it is now.
+/// A queue ticket's current state.
 #[derive(ToSchema)]
 pub(super) struct TicketAnswer {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
@@ -107,14 +107,14 @@ pub(super) struct TicketAnswer {
     /// lobby, waiting, away, admitted, inside, done, left or spent.
     #[schema(example = "waiting")]
     state: String,
-    /// The rank in line; none in the lobby.
+    /// Rank in the queue; null in the lobby.
     #[schema(required = true, example = 1251)]
     number: Option<u32>,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
-/// What became of heartbeats that came together.
+/// The results of a batch of heartbeats.
 #[derive(ToSchema)]
 pub(super) struct HeardTogetherAnswer {
     #[schema(example = json!([
@@ -124,7 +124,7 @@ pub(super) struct HeardTogetherAnswer {
     answers: Vec<HeardAnswer>,
 }
 
-/// What became of one of them.
+/// The result of one heartbeat.
 #[derive(ToSchema)]
 pub(super) struct HeardAnswer {
     /// here, gone, unknown-ticket, unknown-opening, elsewhere or no-secret.
@@ -132,43 +132,42 @@ pub(super) struct HeardAnswer {
     heard: String,
     #[schema(example = "waiting")]
     state: Option<String>,
-    /// In how many seconds to say it again.
+    /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: Option<u32>,
     #[schema(example = "3.1042")]
     as_of: Option<String>,
 }
 
-/// When to say again that the visitor is there.
+/// When to send the next heartbeat.
 #[derive(ToSchema)]
 pub(super) struct PresenceAnswer {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
     #[schema(example = "waiting")]
     state: String,
-    /// In how many seconds to say it again.
+    /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: u32,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
-/// A visit of the seat window.
+/// A visit to the seat window.
 #[derive(ToSchema)]
 pub(super) struct EntryAnswer {
     #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: String,
     #[schema(example = "inside")]
     state: String,
-    /// Until when; later while a hold lasts longer. None once the visit is over.
+    /// The visit's deadline, extended while a hold lasts longer. Null once the visit has ended.
     #[schema(format = DateTime, required = true, example = "2026-03-01T11:20:00Z")]
     leave_by: Option<String>,
-    /// The most seats that the visitor may hold and have booked.
+    /// Maximum number of held and booked seats for the visitor.
     #[schema(example = 4)]
     max_seats: u32,
-    /// Shows a booking site that the visitor is inside, for a minute at most:
-    /// a JWT with `iss`, `aud` (the opening), `sub` (the ticket), `max_seats`,
-    /// `iat`, `exp` and `jti`. Only when entering.
+    /// Proves to a booking site that the visitor is inside, for at most a minute: a JWT with `iss`, `aud` (the
+    /// opening), `sub` (the ticket), `max_seats`, `iat`, `exp` and `jti`. Returned only on entry.
     #[schema(example = "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjYtYSJ9.eyJpc3Mi...")]
     pass: Option<String>,
     #[schema(example = "3.1042")]
@@ -185,7 +184,7 @@ pub(super) struct KeySetAnswer {
     keys: Vec<serde_json::Map<String, serde_json::Value>>,
 }
 
-/// A hold as it is now.
+/// A hold's current state.
 #[derive(ToSchema)]
 pub(super) struct HoldAnswer {
     hold: uuid::Uuid,
@@ -196,7 +195,7 @@ pub(super) struct HoldAnswer {
     showing: String,
     #[schema(example = json!(["G7", "G8"]))]
     seats: Vec<String>,
-    /// What people call them, and what each costs.
+    /// Each seat's label and price.
     #[schema(example = json!([{
         "seat": "G7", "zone": "Balcony", "row": "G", "number": "7", "category": "Prime",
         "price": {"amount": 19_000, "currency": "KRW"}
@@ -204,19 +203,18 @@ pub(super) struct HoldAnswer {
     places: Vec<Place>,
     #[schema(format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: String,
-    /// How often the visitor may still make a hold last longer, this one or
-    /// another; null for the house, which may as often as it likes.
+    /// The visitor's remaining extensions, across all holds; null for the house, which has no limit.
     #[schema(required = true, example = 1)]
     extensions_left: Option<u32>,
-    /// Whether a payment is under way: the seats stay these until it ended.
+    /// Whether a payment is in progress. Seats cannot be swapped until it ends.
     paying: bool,
-    /// Which extension was asked for, if one was.
+    /// Id of the requested extension, if any.
     extension: Option<uuid::Uuid>,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
-/// A booking as it is now.
+/// A booking's current state.
 #[derive(ToSchema)]
 pub(super) struct BookingAnswer {
     booking: uuid::Uuid,
@@ -226,10 +224,10 @@ pub(super) struct BookingAnswer {
     hold: uuid::Uuid,
     #[schema(example = "gangnam-1-1900")]
     showing: String,
-    /// Those that are still booked.
+    /// The seats that are still booked.
     #[schema(example = json!(["G7", "G8"]))]
     seats: Vec<String>,
-    /// What people call them, and what each costs.
+    /// Each seat's label and price.
     #[schema(example = json!([{
         "seat": "G7", "zone": "Balcony", "row": "G", "number": "7", "category": "Prime",
         "price": {"amount": 19_000, "currency": "KRW"}
@@ -237,16 +235,16 @@ pub(super) struct BookingAnswer {
     places: Vec<Place>,
     #[schema(example = "payment-4711")]
     payment_reference: String,
-    /// What people read out, with a check letter; unique in the opening.
+    /// Human-readable booking reference, with a check letter; unique within the opening.
     #[schema(required = true, example = "K7M-4QXA")]
     reference: Option<String>,
-    /// Whether the payment came after the hold's end.
+    /// Whether the payment arrived after the hold expired.
     late: bool,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
-/// A booking as a door sees it.
+/// A booking's check-in details.
 #[derive(ToSchema)]
 pub(super) struct GuestsAnswer {
     booking: uuid::Uuid,
@@ -254,20 +252,20 @@ pub(super) struct GuestsAnswer {
     reference: Option<String>,
     #[schema(example = "gangnam-1-1900")]
     showing: String,
-    /// As they are now, which after a move are not those on the ticket.
+    /// The current seats. After a move, they differ from those on the admission ticket.
     #[schema(example = json!(["G7", "G8"]))]
     seats: Vec<String>,
-    /// What people call them.
+    /// Seat labels.
     #[schema(example = json!([{"seat": "G7", "zone": "", "row": "G", "number": "7", "category": "", "price": null}]))]
     places: Vec<Place>,
-    /// Each time that its guests came in.
+    /// Every check-in of this booking.
     #[schema(example = json!([{"at": "2026-03-02T09:41:00Z", "door": "North"}]))]
     check_ins: Vec<CheckInAnswer>,
     #[schema(example = "3.1042")]
     as_of: String,
 }
 
-/// When and where guests came in.
+/// The time and door of a check-in.
 #[derive(ToSchema)]
 struct CheckInAnswer {
     #[schema(format = DateTime, example = "2026-03-02T09:41:00Z")]
@@ -276,12 +274,12 @@ struct CheckInAnswer {
     door: String,
 }
 
-/// Money that has gone back.
+/// A paid refund.
 #[derive(ToSchema)]
 pub(super) struct PaidBackAnswer {
     #[schema(example = "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e.0")]
     refund: String,
-    /// When somebody said so first.
+    /// When it was first marked as paid.
     #[schema(format = DateTime, example = "2026-03-02T09:41:00Z")]
     paid_at: String,
     #[schema(example = "3.1042")]

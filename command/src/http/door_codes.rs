@@ -37,16 +37,16 @@ fn drawn(code: &str) -> Result<(String, usize), Problem> {
     Ok((path(&drawn.to_colors(), size), size))
 }
 
-/// What to show at the door.
+/// A booking's door code.
 #[derive(Serialize, ToSchema)]
 struct CodeAnswer {
-    /// A JWT that names the showing, the booking's reference and its seats.
+    /// A JWT containing the showing, the booking reference and the seats.
     #[schema(example = "eyJ0eXAiOiJ1c2hlci1ib29raW5nK2p3dCIsImFsZyI6IkVkRFNBIn0...")]
     code: String,
-    /// The same as a QR code: its dark modules as an SVG path, to be stroked one unit wide.
+    /// The code as a QR code: an SVG path of its dark modules, to be drawn with a stroke width of one unit.
     #[schema(example = "M0 0.5h7M8 0.5h1M11 0.5h3")]
     qr: String,
-    /// How many modules wide and high it is, without the quiet zone around it.
+    /// Width and height of the QR code in modules, excluding the quiet zone.
     #[schema(example = 61)]
     qr_size: usize,
     #[schema(value_type = String, example = "3.1042")]
@@ -106,26 +106,26 @@ async fn code(
     private(&CodeAnswer { code, qr, qr_size, as_of: AsOf::one(partition, *position) })
 }
 
-/// A code that was kept, or sent to another device.
+/// A door code that was saved or sent to another device.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct CodeBody {
-    /// As it was answered.
+    /// The code, exactly as issued.
     #[schema(example = "eyJ0eXAiOiJ1c2hlci1ib29raW5nK2p3dCIsImFsZyI6IkVkRFNBIn0...")]
     code: String,
 }
 
-/// What a code is for.
+/// The booking that a door code belongs to.
 #[derive(Serialize, ToSchema)]
 struct CodedAnswer {
-    /// The code as a QR code, as it is answered to who booked.
+    /// The QR code, as returned to the visitor who booked.
     #[schema(example = "M0 0.5h7M8 0.5h1M11 0.5h3")]
     qr: String,
     #[schema(example = 61)]
     qr_size: usize,
     #[schema(value_type = uuid::Uuid)]
     booking: BookingId,
-    /// What people read out.
+    /// Human-readable booking reference.
     #[schema(required = true, example = "K7M-4QXA")]
     reference: Option<String>,
     #[schema(value_type = String, example = "gangnam-1-1900")]

@@ -48,7 +48,7 @@ pub(super) enum Heard {
     NoSecret,
 }
 
-/// A heartbeat as it is passed on, with what its visitor showed.
+/// A forwarded heartbeat, with the visitor's credentials.
 #[derive(Debug, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Heartbeat {
@@ -59,7 +59,7 @@ pub(super) struct Heartbeat {
     pub(super) secret: String,
 }
 
-/// Heartbeats that come together.
+/// A batch of heartbeats.
 #[derive(Debug, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Heartbeats {

@@ -39,45 +39,42 @@ async fn choose(
     answer::respond(&opening, partition, reply)
 }
 
-/// Which seats to hold.
+/// The seats to hold.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct HoldBody {
-    /// Of which showing.
+    /// Showing id.
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
-    /// Which seats, by `seat_guid`, 2,048 at most; or `best`.
+    /// Up to 2,048 seats, by `seat_guid`. Alternatively, use `best`.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, example = json!(["G7", "G8"]))]
     seats: Option<Vec<SeatId>>,
-    /// The best free seats instead: near the middle and two thirds back.
-    /// With `wheelchair` they are one place for it, and the others with that
-    /// one. Without, such places are the last to be chosen, and only while the
-    /// opening's rules keep them for nobody.
+    /// Select the best free seats instead: near the middle and two thirds back. With `wheelchair`, the selection is
+    /// one wheelchair space and seats with it. Otherwise wheelchair spaces are chosen last, and only while the
+    /// policy does not reserve them.
     #[serde(default)]
     best: Option<BestBody>,
-    /// Whether somebody who sits there comes in a wheelchair. Where the
-    /// opening's rules keep wheelchair places, only then they may be held.
+    /// Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them.
     #[serde(default)]
     #[schema(required = false)]
     wheelchair: bool,
 }
 
-/// Seats by what they should be.
+/// Criteria for best-seat selection.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct BestBody {
-    /// How many.
+    /// Number of seats.
     #[schema(minimum = 1, maximum = 100, example = 2)]
     count: u32,
-    /// All of them in this category; none: in any.
+    /// Price category of all seats. If omitted, any category is allowed.
     #[serde(default)]
     #[schema(example = "Prime")]
     category: Option<String>,
-    /// How far they may be from what people like: `nothing` (the default) is
-    /// side by side in one row with no single free seat left beside them;
-    /// `single` lets one be left; `split` lets them be in two neighbouring
-    /// rows, too, one part behind the other.
+    /// Which constraints to relax. `nothing` (the default) requires adjacent seats in one row that leave no
+    /// isolated free seat. `single` allows an isolated seat. `split` also allows two neighbouring rows, with one
+    /// group behind the other.
     #[serde(default)]
     #[schema(value_type = String, required = false, pattern = "^(nothing|single|split)$", example = "nothing")]
     relax: Relax,
@@ -128,11 +125,11 @@ async fn hold(
     choose(&state, &alternatives, opening, (None, actor), command).await
 }
 
-/// Which seats a hold shall have.
+/// A hold's new seats.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct SwapBody {
-    /// All of them, by `seat_guid`; seats that it has already may be among them.
+    /// All seats after the swap, by `seat_guid`. Can include seats that the hold already has.
     #[schema(value_type = Vec<String>, example = json!(["G8", "G9"]))]
     seats: Vec<SeatId>,
     /// As for a new hold.

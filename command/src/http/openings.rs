@@ -35,10 +35,10 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ScheduleBody {
-    /// What people read.
+    /// Display title.
     #[schema(example = "Northern Lights: the concert film")]
     title: String,
-    /// The same in other languages, by their tags (BCP 47).
+    /// Translations of the title, by BCP 47 language tag.
     #[serde(default)]
     #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: Titles,
@@ -46,19 +46,18 @@ struct ScheduleBody {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:00:00Z")]
     opens_at: Timestamp,
-    /// When it starts to drain by itself.
+    /// When the opening starts draining automatically.
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime)]
     drains_at: Option<Timestamp>,
-    /// When it closes.
+    /// When the opening closes.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T15:00:00Z")]
     closes_at: Timestamp,
-    /// The public randomness that the draw waits for, if it does; it cannot
-    /// be named later, or changed.
+    /// Optional public randomness beacon that the draw waits for. It cannot be added or changed later.
     #[serde(default)]
     beacon: Option<NamedBeacon>,
-    /// The rules; what is not named has its default.
+    /// The policy. Omitted rules use their defaults.
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"capacity": 200, "payment": "merchant"}))]
     policy: Policy,
@@ -77,8 +76,8 @@ struct ScheduleBody {
         "size": {"width": 100, "height": 100}
     }}))]
     plans: BTreeMap<PlanName, Seating>,
-    /// By plan: kinds (`wheelchair`, `companion`, `restricted_view`, `house`: only an operator may hold those), `blocked` seats
-    /// with a reason, `opens_at` of seats that are sold later, and prices.
+    /// Per plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can
+    /// hold), `blocked` seats with a reason, `opens_at` for later releases, and prices.
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"gangnam-1": {
         "kinds": {"G8": "companion"}, "blocked": {},
@@ -94,26 +93,25 @@ struct ScheduleBody {
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ShowingBody {
-    /// Its id.
+    /// Showing id.
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
-    /// What people read.
+    /// Display title.
     #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
     title: String,
-    /// The same in other languages, by their tags (BCP 47).
+    /// Translations of the title, by BCP 47 language tag.
     #[serde(default)]
     #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: Titles,
-    /// When it starts.
+    /// Start time.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-02T10:00:00Z")]
     starts_at: Timestamp,
-    /// The venue's time zone, by its name in the IANA database: people read the
-    /// time there, wherever they are.
+    /// The venue's IANA time zone. All visitors see times in this zone.
     #[serde(default)]
     #[schema(example = "Asia/Seoul")]
     time_zone: Option<String>,
-    /// Its hall's plan.
+    /// Name of the hall's seating plan.
     #[schema(value_type = String, example = "gangnam-1")]
     plan: PlanName,
 }
@@ -225,27 +223,27 @@ async fn schedule_body(
     state.decide(opening, Some(id), actor, Command::Schedule(Box::new(schedule))).await
 }
 
-/// What to change of an opening; what is not named stays.
+/// Changes to an opening. Omitted fields are unchanged.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct RescheduleBody {
-    /// What people read.
+    /// Display title.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = String, required = false)]
     title: Option<String>,
-    /// The same in other languages: all that there are from now on.
+    /// Translations of the title. Replaces all existing translations.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = Map<String, String>, required = false)]
     titles: Option<Titles>,
-    /// When the lobby closes; until it has closed.
+    /// When the lobby closes. Can be changed only until it has closed.
     #[serde(default, deserialize_with = "named_time")]
     #[schema(value_type = String, format = DateTime, required = false)]
     opens_at: Option<Timestamp>,
-    /// When it starts to drain by itself; null: not by itself.
+    /// When the opening starts draining automatically; null disables this.
     #[serde(default, deserialize_with = "named_time_or_null")]
     #[schema(value_type = Option<String>, format = DateTime)]
     drains_at: Option<Option<Timestamp>>,
-    /// When it closes.
+    /// When the opening closes.
     #[serde(default, deserialize_with = "named_time")]
     #[schema(value_type = String, format = DateTime, required = false)]
     closes_at: Option<Timestamp>,
@@ -353,7 +351,7 @@ fn check_patch(patch: &Value) -> Result<(), Problem> {
     Ok(())
 }
 
-/// One more plan.
+/// A seating plan to add.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PlanBody {
@@ -365,8 +363,8 @@ struct PlanBody {
         }]}]
     }))]
     seating: Seating,
-    /// Kinds (`wheelchair`, `companion`, `restricted_view`, `house`: only an operator may hold those), `blocked` seats
-    /// with a reason, `opens_at` of seats that are sold later, and prices.
+    /// Seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can hold),
+    /// `blocked` seats with a reason, `opens_at` for later releases, and prices.
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"blocked": {"A1": "a pillar"}}))]
     details: SeatDetails,

@@ -32,7 +32,7 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
 /// A visitor's receipt.
 #[derive(Serialize, ToSchema)]
 struct ReceiptAnswer {
-    /// A JWT: what the place was, and the chain value of the opening's log then.
+    /// A JWT containing the place in the queue, and the hash chain value of the opening's log at that time.
     #[schema(example = "eyJ0eXAiOiJ1c2hlci1yZWNlaXB0K2p3dCIsImFsZyI6IkVkRFNBIn0...")]
     receipt: String,
     #[schema(value_type = String, example = "3.1042")]

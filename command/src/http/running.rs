@@ -70,11 +70,11 @@ state_change!(
     close, "/v1/openings/{opening}/close", Command::Close
 );
 
-/// A word to everybody.
+/// A message shown to all visitors.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MessageBody {
-    /// What people read; null takes it away.
+    /// Message text; null removes the message.
     #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required = true, example = "The doors open a little later")]
     message: Option<String>,
@@ -103,7 +103,7 @@ async fn set_message(
     answer::as_change(state.decide(opening, id, actor, Command::SetMessage { message: body.message }).await)
 }
 
-/// How many to admit.
+/// The number of visitors to admit.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct AdmissionBody {

@@ -21,27 +21,26 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
     OpenApiRouter::new().routes(routes!(add_showing, change_showing)).routes(routes!(change_seats))
 }
 
-/// What a showing says of itself.
+/// A showing's properties.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ShowingFields {
-    /// What people read.
+    /// Display title.
     #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
     title: String,
-    /// The same in other languages, by their tags (BCP 47).
+    /// Translations of the title, by BCP 47 language tag.
     #[serde(default)]
     #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: Titles,
-    /// When it starts.
+    /// Start time.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-02T10:00:00Z")]
     starts_at: Timestamp,
-    /// The venue's time zone, by its name in the IANA database: people read the
-    /// time there, wherever they are.
+    /// The venue's IANA time zone. All visitors see times in this zone.
     #[serde(default)]
     #[schema(example = "Asia/Seoul")]
     time_zone: Option<String>,
-    /// Its hall's plan.
+    /// Name of the hall's seating plan.
     #[schema(value_type = String, example = "gangnam-1")]
     plan: PlanName,
 }
@@ -82,33 +81,33 @@ async fn add_showing(
     state.decide(opening, None, actor, Command::AddShowing { showing }).await
 }
 
-/// What to change of a showing; what is not named stays.
+/// Changes to a showing. Omitted fields are unchanged.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct ShowingChanges {
-    /// What people read.
+    /// Display title.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = String, required = false)]
     title: Option<String>,
-    /// The same in other languages: all that there are from now on.
+    /// Translations of the title. Replaces all existing translations.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = Map<String, String>, required = false)]
     titles: Option<Titles>,
-    /// When it starts.
+    /// Start time.
     #[serde(default, deserialize_with = "named_time")]
     #[schema(value_type = String, format = DateTime, required = false, example = "2026-03-09T10:00:00Z")]
     starts_at: Option<Timestamp>,
-    /// The venue's time zone; null: none is known.
+    /// The venue's time zone; null if unknown.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = Option<String>)]
     time_zone: Option<Option<String>>,
-    /// True calls it off: nobody books it any more, and each booking is cancelled, of
-    /// which the shop is told so that it pays back. False puts it on sale again.
+    /// True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
+    /// False resumes sales.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = bool, required = false)]
     cancelled: Option<bool>,
-    /// Another plan of the opening: any while nothing was sold and nothing is held; later one
-    /// that keeps each seat with its name and price, and may have more.
+    /// Another of the opening's plans. If nothing is held and nothing was ever booked, any plan is allowed.
+    /// Otherwise it must keep every seat's label and price, and can add seats.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = String, required = false)]
     plan: Option<PlanName>,
@@ -141,19 +140,19 @@ async fn change_showing(
     answer::as_change(state.decide(opening, Some(id), actor, Command::ChangeShowing { showing, patch }).await)
 }
 
-/// Which seats go on sale, or off it.
+/// Seats to put on sale or to block.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct SeatChanges {
-    /// These go on sale, now: they were blocked, the house's, or to be sold later.
+    /// Blocked, house or later-release seats to put on sale immediately.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, example = json!(["A1", "A2"]))]
     free: Option<Vec<SeatId>>,
-    /// Or these are not sold any more. They must be free.
+    /// Alternatively, seats to take off sale. They must be free.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>)]
     block: Option<Vec<SeatId>>,
-    /// Why they are not sold, as people read it.
+    /// Human-readable reason for blocking the seats.
     #[serde(default)]
     #[schema(example = "a camera stands there")]
     reason: Option<String>,

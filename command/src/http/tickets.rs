@@ -32,20 +32,19 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
         .routes(routes!(enter, leave_window))
 }
 
-/// A body with nothing in it: `{}` and none are both fine.
+/// An empty body: send `{}` or omit it.
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({}))]
 pub(super) struct Nothing {}
 
-/// What a visitor may have to show to join.
+/// Credentials that may be required to join.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({}))]
 struct JoinBody {
-    /// An entry claim, where the policy's `join` is `claim`: a JWT signed by
-    /// the booking frontend (EdDSA or RS256) with `iss`, `aud`, `sub` and
-    /// `exp`. Elsewhere it is checked and not kept.
+    /// An entry claim, required if the policy's `join` is `claim`: a JWT signed by the booking frontend (EdDSA or
+    /// RS256) with `iss`, `aud`, `sub` and `exp`. Otherwise it is verified but not stored.
     #[serde(default)]
     #[schema(value_type = Option<String>)]
     claim: Option<SecretString>,

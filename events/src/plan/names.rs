@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::{Money, Plan, Row, Zone};
 use crate::ids::SeatId;
 
-/// A seat as people find it.
+/// A seat's label and price.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
 #[cfg_attr(feature = "schema", schema(example = json!({
@@ -15,24 +15,24 @@ use crate::ids::SeatId;
     "seat_label": "Chair 7", "category": "Prime", "price": {"amount": 1500, "currency": "EUR"},
 })))]
 pub struct Place {
-    /// Its `seat_guid`.
+    /// The `seat_guid`.
     #[cfg_attr(feature = "schema", schema(value_type = String))]
     pub seat: SeatId,
-    /// The floor or part of the hall; empty where the plan names none.
+    /// Floor or section of the hall; empty if the plan has none.
     pub zone: String,
-    /// Its row.
+    /// Row name.
     pub row: String,
-    /// Its number in the row.
+    /// Seat number within the row.
     pub number: String,
-    /// What the plan calls the row, where that is no row, but a table or a box.
+    /// The plan's custom label for the row, e.g. for a table or a box.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub row_label: Option<String>,
-    /// What the plan calls the seat, likewise.
+    /// The plan's custom label for the seat.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seat_label: Option<String>,
-    /// Its price category; empty where it has none.
+    /// Price category; empty if the seat has none.
     pub category: String,
-    /// Null where the plan has none.
+    /// Null if the plan has no price for the seat.
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub price: Option<Money>,
 }

@@ -2,20 +2,20 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What an API key is for.
+/// An API key's role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schema(as = Role)]
 pub enum KeyKind {
-    /// Manages openings, and may all that other staff may.
+    /// Manages openings, and has all permissions of the other staff roles.
     Operator,
     /// A shop: confirms and cancels bookings.
     Merchant,
-    /// Finds, books, moves, releases and pays back.
+    /// Looks up, books and moves bookings, releases seats and marks refunds as paid.
     BoxOffice,
-    /// Knows who has booked, and lets them in.
+    /// Reads door lists, and checks guests in.
     Door,
-    /// Sees what operators see, and changes nothing.
+    /// Has read-only access to what operators see.
     Reader,
 }
 
@@ -29,21 +29,21 @@ pub enum Scope {
     Write,
 }
 
-/// Something that staff may do.
+/// A staff permission.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Right {
     /// Read figures, lists, histories and reports.
     See,
-    /// Read who has booked, and who is in.
+    /// Read bookings and check-ins.
     Guests,
     /// Hold, book, move and cancel; block and release seats; mark refunds.
     Sell,
-    /// Let guests in.
+    /// Check guests in.
     CheckIn,
-    /// Make, change and run openings.
+    /// Create, update and run openings.
     Manage,
-    /// List, make and withdraw keys.
+    /// List, create and revoke keys.
     Keys,
 }
 

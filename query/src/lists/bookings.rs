@@ -20,27 +20,27 @@ use super::{Asked, Column, Found, List, Manner};
 use crate::spreadsheet::{cell, time};
 use crate::state::QueryState;
 
-/// Which bookings are asked for.
+/// Booking filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Bookings {
-    /// Of this showing
+    /// Filter by showing
     #[param(value_type = Option<String>)]
     showing: Option<ShowingId>,
-    /// Of this visitor; all zeros: of the house
+    /// Filter by queue ticket; all zeros selects the house
     #[param(value_type = Option<String>)]
     ticket: Option<Ticket>,
-    /// With this seat, by its id
+    /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
     /// `booked` or `cancelled`
     #[param(value_type = Option<String>)]
     state: Option<BookingState>,
-    /// Of this payment
+    /// Filter by payment reference
     #[param(value_type = Option<String>)]
     payment_reference: Option<PaymentReference>,
-    /// Called so, as people write it
+    /// Filter by booking reference, as typed by a user
     #[param(value_type = Option<String>)]
     reference: Option<Typed>,
     /// `yes`, `no`, or `twice`
@@ -53,7 +53,7 @@ pub(crate) struct Bookings {
 pub(crate) struct ListedBooking {
     #[schema(value_type = uuid::Uuid)]
     booking: BookingId,
-    /// What people read out.
+    /// Human-readable booking reference.
     #[schema(required = true, example = "K7M-4QXA")]
     reference: Option<String>,
     /// booked or cancelled.
@@ -63,16 +63,16 @@ pub(crate) struct ListedBooking {
     seated: Seated,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
-    /// Whose: the visitor's place in line; of the house it is all zeros.
+    /// The owner's queue ticket; all zeros for the house.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
-    /// Whether the payment came after the hold's end.
+    /// Whether the payment arrived after the hold expired.
     late: bool,
-    /// Null where the view is older than this field.
+    /// Null if the view predates this field.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     booked_at: Option<Timestamp>,
-    /// More than one: they came in twice.
+    /// More than one entry means a duplicate check-in.
     check_ins: Vec<CameInDocument>,
 }
 
@@ -89,7 +89,7 @@ impl ListedBooking {
     }
 }
 
-/// The guests of a booking came in.
+/// A check-in.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct CameInDocument {
     #[serde(with = "rfc3339")]
@@ -129,10 +129,10 @@ impl Bookings {
 #[derive(Serialize, ToSchema)]
 struct BookingsDocument {
     bookings: Vec<ListedBooking>,
-    /// The `cursor` of the next page; null after the last.
+    /// The `cursor` of the next page; null on the last page.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     next: Option<BookingId>,
-    /// On the first page alone: how many all pages have.
+    /// Total number of rows across all pages. Only on the first page.
     #[serde(skip_serializing_if = "Option::is_none")]
     total: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]

@@ -19,18 +19,18 @@ use super::{Asked, Column, Found, List, Manner};
 use crate::spreadsheet::{cell, time};
 use crate::state::QueryState;
 
-/// Which holds are asked for.
+/// Hold filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Holds {
-    /// Of this showing
+    /// Filter by showing
     #[param(value_type = Option<String>)]
     showing: Option<ShowingId>,
-    /// Of this visitor; all zeros: of the house
+    /// Filter by queue ticket; all zeros selects the house
     #[param(value_type = Option<String>)]
     ticket: Option<Ticket>,
-    /// With this seat, by its id
+    /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
     /// `live`, `released`, `expired` or `booked`
@@ -46,7 +46,7 @@ pub(crate) struct ListedHold {
     /// live, released, expired or booked.
     #[schema(value_type = String, example = "live")]
     state: HoldState,
-    /// Whose: the visitor's place in line; of the house it is all zeros.
+    /// The owner's queue ticket; all zeros for the house.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
     #[serde(flatten)]
@@ -54,7 +54,7 @@ pub(crate) struct ListedHold {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: Timestamp,
-    /// The booking that it became.
+    /// The resulting booking.
     #[schema(value_type = Option<uuid::Uuid>, required = true, example = json!(null))]
     booking: Option<BookingId>,
 }
@@ -75,10 +75,10 @@ impl Holds {
 #[derive(Serialize, ToSchema)]
 struct HoldsDocument {
     holds: Vec<ListedHold>,
-    /// The `cursor` of the next page; null after the last.
+    /// The `cursor` of the next page; null on the last page.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     next: Option<HoldId>,
-    /// On the first page alone: how many all pages have.
+    /// Total number of rows across all pages. Only on the first page.
     #[serde(skip_serializing_if = "Option::is_none")]
     total: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]

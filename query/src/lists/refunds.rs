@@ -19,24 +19,24 @@ use super::{Asked, Column, Found, List, Manner};
 use crate::spreadsheet::{cell, time};
 use crate::state::QueryState;
 
-/// Which refunds are asked for.
+/// Refund filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Refunds {
-    /// Of this showing
+    /// Filter by showing
     #[param(value_type = Option<String>)]
     showing: Option<ShowingId>,
-    /// Of this visitor; all zeros: of the house
+    /// Filter by queue ticket; all zeros selects the house
     #[param(value_type = Option<String>)]
     ticket: Option<Ticket>,
-    /// With this seat, by its id
+    /// Filter by seat id
     #[param(value_type = Option<String>)]
     seat: Option<SeatId>,
     /// `due` or `paid`
     #[param(value_type = Option<String>)]
     state: Option<RefundState>,
-    /// Of this payment
+    /// Filter by payment reference
     #[param(value_type = Option<String>)]
     payment_reference: Option<PaymentReference>,
 }
@@ -44,33 +44,33 @@ pub(crate) struct Refunds {
 /// A refund in a list.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ListedRefund {
-    /// By this it is marked as paid back.
+    /// Refund id, used to mark it as paid.
     #[schema(value_type = String, example = "528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10.0")]
     refund: RefundId,
     /// due or paid.
     #[schema(value_type = String, example = "due")]
     state: RefundState,
-    /// `cancelled`, or why the payment became no booking, as problem `refund-due` says it.
+    /// `cancelled`, or the reason why the payment booked nothing, as in problem `refund-due`.
     #[schema(example = "seats-taken")]
     reason: String,
-    /// The booking, or the id under which one was asked for in vain.
+    /// Booking id, or the id of the failed booking request.
     #[schema(value_type = uuid::Uuid)]
     booking: BookingId,
-    /// What people read out of the booking, if there was one.
+    /// Human-readable booking reference, if there was a booking.
     #[schema(required = true, example = json!(null))]
     reference: Option<String>,
-    /// Whose: the visitor's place in line; of the house it is all zeros.
+    /// The owner's queue ticket; all zeros for the house.
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
     #[serde(flatten)]
     seated: Seated,
-    /// Null where the view is older than this field.
+    /// Null if the view predates this field.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     due_at: Option<Timestamp>,
-    /// When it was marked as paid back.
+    /// When it was marked as paid.
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     paid_at: Option<Timestamp>,
@@ -93,10 +93,10 @@ impl ListedRefund {
 #[derive(Serialize, ToSchema)]
 struct RefundsDocument {
     refunds: Vec<ListedRefund>,
-    /// The `cursor` of the next page; null after the last.
+    /// The `cursor` of the next page; null on the last page.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     next: Option<RefundId>,
-    /// On the first page alone: how many all pages have.
+    /// Total number of rows across all pages. Only on the first page.
     #[serde(skip_serializing_if = "Option::is_none")]
     total: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]

@@ -22,9 +22,9 @@ pub(crate) struct Seated {
     pub(super) title: String,
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
-    /// What people call them, and what each costs.
+    /// Each seat's label and price.
     places: Vec<Place>,
-    /// Their list prices together; null where there are none, or in several currencies.
+    /// Sum of the seats' list prices; null if they have no prices or use several currencies.
     #[schema(required = true)]
     pub(super) amount: Option<Money>,
 }

@@ -19,12 +19,12 @@ use crate::after::Views;
 use crate::spreadsheet::cell;
 use crate::state::QueryState;
 
-/// Which visitors are asked for.
+/// Visitor filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub(crate) struct Visitors {
-    /// Who got so far and no further: `joined`, `admitted`, `entered`, `held` or `booked`
+    /// Filter by the furthest stage reached: `joined`, `admitted`, `entered`, `held` or `booked`
     #[param(value_type = Option<String>)]
     reached: Option<Stage>,
 }
@@ -34,13 +34,13 @@ pub(crate) struct Visitors {
 pub(crate) struct ListedVisitor {
     #[schema(value_type = String, example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
     ticket: Ticket,
-    /// The rank in line; null in the lobby.
+    /// Rank in the queue; null in the lobby.
     #[schema(required = true, example = 2100)]
     number: Option<u32>,
-    /// Where the ticket stands; null while the line's view does not have it yet.
+    /// The ticket's state; null until the queue view has the ticket.
     #[schema(value_type = Option<String>, required = true, example = "done")]
     state: Option<TicketState>,
-    /// The furthest they got: joined, admitted, entered, held or booked.
+    /// The furthest stage reached: joined, admitted, entered, held or booked.
     #[schema(value_type = String, example = "booked")]
     reached: Stage,
 }
@@ -52,10 +52,10 @@ const AT_ONCE: usize = 256;
 #[derive(Serialize, ToSchema)]
 struct VisitorsDocument {
     visitors: Vec<ListedVisitor>,
-    /// The `cursor` of the next page; null after the last.
+    /// The `cursor` of the next page; null on the last page.
     #[schema(value_type = Option<String>, required = true, example = json!(null))]
     next: Option<Ticket>,
-    /// On the first page alone: how many all pages have.
+    /// Total number of rows across all pages. Only on the first page.
     #[serde(skip_serializing_if = "Option::is_none")]
     total: Option<u64>,
     #[schema(value_type = String, example = "3.1042")]

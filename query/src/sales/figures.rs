@@ -9,32 +9,32 @@ use usher_events::states::SeatState;
 use usher_projector::booking::{Guests, NamedHall, SeatView};
 use utoipa::ToSchema;
 
-/// Seats by what they are: all of them are free, kept, held, booked or blocked.
+/// Seat counts by state. Every seat is free, kept, held, booked or blocked.
 #[derive(Debug, Clone, Default, Serialize, ToSchema)]
 pub(super) struct Figures {
     /// On sale.
     #[schema(example = 58)]
     free: u64,
-    /// Free, but the house's.
+    /// Free, but reserved for the house.
     #[schema(example = 4)]
     kept: u64,
     #[schema(example = 22)]
     held: u64,
-    /// By visitors or by the house.
+    /// Booked by visitors or by the house.
     #[schema(example = 236)]
     booked: u64,
-    /// With those that would be free, had their showing not been called off.
+    /// Includes the otherwise free seats of cancelled showings.
     #[schema(example = 2)]
     blocked: u64,
     /// Booked by visitors.
     #[schema(example = 234)]
     sold: u64,
-    /// Their list prices, by currency.
+    /// Total list price of the seats booked by visitors, by currency.
     revenue: Vec<Money>,
     /// Booked by staff.
     #[schema(example = 2)]
     house_booked: u64,
-    /// Their list prices: whether somebody paid them is not known here.
+    /// Total list price of the seats booked by staff. usher does not know whether they were paid for.
     house_value: Vec<Money>,
 }
 
@@ -76,7 +76,7 @@ impl Figures {
 /// The seats of one price category.
 #[derive(Debug, Clone, Serialize, ToSchema)]
 pub(super) struct CategoryFigures {
-    /// Empty where the plan names none.
+    /// Empty if the plan specifies no category.
     #[schema(example = "Prime")]
     category: String,
     #[serde(flatten)]
@@ -110,22 +110,22 @@ pub(super) fn by_category(
     all.into_iter().map(|(category, figures)| CategoryFigures { category, figures }).collect()
 }
 
-/// Who is expected at the doors, and who came.
+/// Expected and actual attendance.
 #[derive(Debug, Default, Serialize, ToSchema)]
 pub(super) struct DoorFigures {
-    /// Those that are not cancelled.
+    /// Number of bookings, excluding cancelled ones.
     #[schema(example = 104)]
     bookings: u64,
-    /// Of these: whose guests came in.
+    /// Number of those bookings that are checked in.
     #[schema(example = 100)]
     checked_in: u64,
-    /// Their seats.
+    /// Number of seats in checked-in bookings.
     #[schema(example = 228)]
     guests_in: u64,
     /// Bookings that were checked in more than once.
     #[schema(example = 1)]
     twice: u64,
-    /// Booked seats that are not checked in, of showings where somebody is; null: there is no such showing.
+    /// Booked seats that are not checked in, for showings with at least one check-in; null if no showing has one.
     #[schema(required = true, example = 8)]
     no_shows: Option<u64>,
 }

@@ -8,7 +8,7 @@ use crate::plan::files::{Fault, Kind};
 /// What groups thousands wherever it stands.
 const GAPS: [char; 6] = [' ', '\u{a0}', '\u{202f}', '\u{2009}', '\'', '’'];
 
-/// What stands before the cents.
+/// Decimal separator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum, utoipa::ToSchema)]
 #[serde(rename_all = "lowercase")]
 #[schema(as = DecimalMark)]
@@ -17,7 +17,7 @@ pub(crate) enum Decimal {
     Point,
 }
 
-/// What an amount is with one decimal mark.
+/// An amount as interpreted with one decimal separator.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = AmountReading)]
 pub(crate) struct Reading {

@@ -32,22 +32,22 @@ pub(super) fn routes(registrar: Arc<Registrar>) -> OpenApiRouter {
         .with_state(registrar)
 }
 
-/// A key, without anything that it could be found by.
+/// An API key's metadata, without anything that could reveal the key.
 #[derive(Serialize, utoipa::ToSchema)]
 struct KeyDocument {
     name: String,
     role: KeyKind,
     may: Vec<Right>,
-    /// Only in openings whose ids begin with one of these; empty: in all.
+    /// Opening id prefixes that the key is restricted to; empty if unrestricted.
     prefixes: Vec<String>,
-    /// Null: it stands in the settings.
+    /// Null if the key is defined in the settings.
     #[schema(required = true)]
     made: Option<Act>,
     #[schema(required = true)]
     withdrawn: Option<Act>,
 }
 
-/// Those of the settings, then those that were made.
+/// Keys from the settings, followed by keys created through the API.
 #[derive(Serialize, utoipa::ToSchema)]
 struct KeysDocument {
     keys: Vec<KeyDocument>,
@@ -145,15 +145,15 @@ async fn list_keys(
     Ok(Json(listed(&state.sync().await?, &state.keys)))
 }
 
-/// A key that is wanted.
+/// An API key to create.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct KeyBody {
-    /// Who uses it, as the log will name them: 1 to 40 of `[a-z0-9-]`.
+    /// Name of the key's user, as recorded in the log: 1 to 40 characters from `[a-z0-9-]`.
     #[schema(example = "door-1")]
     name: String,
     role: KeyKind,
-    /// Only for openings whose ids begin with one of these; none: for all.
+    /// Opening id prefixes to restrict the key to. Without any, it is unrestricted.
     #[serde(default)]
     #[schema(value_type = Vec<String>, max_items = 20)]
     prefixes: Vec<OpeningId>,
@@ -163,7 +163,7 @@ struct KeyBody {
 #[derive(Serialize, utoipa::ToSchema)]
 struct MadeKeyDocument {
     name: String,
-    /// Shown this once: only its hash is kept.
+    /// Shown only once. Only its hash is stored.
     key: String,
 }
 

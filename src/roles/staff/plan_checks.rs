@@ -30,15 +30,15 @@ pub(super) fn routes(keys: Keys) -> OpenApiRouter {
     OpenApiRouter::new().routes(routes!(check_plan)).with_state(Checks { keys, turn: Arc::default() })
 }
 
-/// Files as they were saved.
+/// The unmodified files to validate.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PlanCheckBody {
-    /// The bytes of the plan's file, in base64.
+    /// The plan file, base64-encoded.
     plan: String,
-    /// The bytes of a table of prices (CSV), in base64. Its amounts are in major units.
+    /// The price table (CSV), base64-encoded. Amounts are in major units.
     prices: Option<String>,
-    /// The table's currency, where neither it nor the plan names one.
+    /// Currency of the price table, if neither the table nor the plan specifies one.
     #[schema(example = "EUR")]
     currency: Option<String>,
     decimal: Option<Decimal>,

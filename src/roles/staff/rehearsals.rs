@@ -60,17 +60,17 @@ pub(super) fn routes(keys: Keys, data: PathBuf, stop: CancellationToken) -> Open
     })
 }
 
-/// What is to be rehearsed.
+/// Rehearsal parameters.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct RehearsalBody {
-    /// The body that would schedule it, with at most 100,000 seats.
+    /// The request body that would schedule the opening, with at most 100,000 seats.
     #[schema(value_type = Object)]
     opening: Box<RawValue>,
-    /// How many come: 200, if it is not said.
+    /// Number of visitors. Defaults to 200.
     #[schema(minimum = 1, maximum = 5_000)]
     visitors: Option<u32>,
-    /// When the curtain falls, whoever still waits: 60, if it is not said.
+    /// Time limit in seconds, which applies even if visitors are still waiting. Defaults to 60.
     #[schema(minimum = 5, maximum = 600)]
     seconds: Option<u32>,
 }

@@ -84,43 +84,43 @@ impl Count {
     }
 }
 
-/// The requests of the last half minute.
+/// Request statistics for the last 30 seconds.
 #[derive(Debug, Clone, Default, Serialize, utoipa::ToSchema)]
 struct Traffic {
-    /// Of how many seconds exactly.
+    /// Exact length of the period in seconds.
     over_s: f64,
     requests_per_s: f64,
-    /// Answers with a status from 500 on.
+    /// Responses per second with status 500 or above.
     errors_per_s: f64,
-    /// 99 of 100 took at most so long, in the metrics' steps; the last, 5,000, also stands for more.
+    /// 99th percentile latency, as a histogram bucket bound. The last bucket, 5,000, includes slower requests.
     #[schema(required = true)]
     p99_ms: Option<f64>,
     #[schema(required = true)]
     proxy: Option<HidingProxy>,
 }
 
-/// Joins were refused because they share the address of what seems a proxy: see `limits.trusted_proxies`.
+/// Joins were rate limited because they share the address of a suspected proxy. See `limits.trusted_proxies`.
 #[derive(Debug, Clone, Serialize, utoipa::ToSchema)]
 struct HidingProxy {
     address: String,
     refused: u64,
 }
 
-/// How one instance fares.
+/// One instance's health.
 #[derive(Serialize, utoipa::ToSchema)]
 struct VitalsDocument {
-    /// Tells it from others, until it ends.
+    /// Instance id, stable until the process exits.
     instance: Uuid,
     /// `serve`, `command`, `query` or `projector`.
     role: &'static str,
     #[serde(flatten)]
     traffic: Traffic,
-    /// By how much at least its clock differs from the database's; null without one that answers.
+    /// Lower bound of the clock skew relative to the database; null if no database responds.
     #[schema(required = true)]
     clock_off_ms: Option<i64>,
     #[schema(format = DateTime)]
     server_time: String,
-    /// The parts of which `/health/ready` tells a fault.
+    /// Components for which `/health/ready` reports a fault.
     unwell: Vec<&'static str>,
 }
 
