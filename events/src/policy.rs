@@ -36,7 +36,7 @@ impl Join {
 /// its memory is made for. `max_tickets` counts only who is there.
 pub const MAX_TICKETS_EVER: u32 = 4_000_000;
 
-/// Every rule of an opening. A change never moves a deadline already given.
+/// An opening's policy. Changes never move existing deadlines.
 // Every field has a default. The texts are those of the public description, too.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Validate)]
 #[serde(default, deny_unknown_fields)]

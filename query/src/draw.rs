@@ -155,7 +155,8 @@ async fn draw(
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
-        (status = 200, description = "32 bytes for each ticket", body = Vec<u8>, content_type = "application/octet-stream"),
+        (status = 200, description = "32 bytes for each ticket",
+            body = Vec<u8>, content_type = "application/octet-stream"),
         (status = 304, description = "Not modified"),
         (status = 404, description = "Problem `not-found`: no such opening, or its lobby is still open, at `as_of`")
     )

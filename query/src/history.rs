@@ -119,7 +119,8 @@ struct HistoryDocument<'a> {
     ),
     responses(
         (status = 200, description = "The history so far", body = HistoryDocument<'static>),
-        (status = 403, description = "Problem `forbidden`: the secret belongs to another ticket, or the key is for other openings"),
+        (status = 403, description = "Problem `forbidden`: the secret belongs to another ticket, or the key is for \
+            other openings"),
         (status = 404, description = "Problem `not-found`: no such ticket at `as_of`")
     )
 )]

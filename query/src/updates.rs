@@ -62,7 +62,8 @@ struct UpdatesQuery {
     params(
         ("opening" = String, Path),
         ("showing" = Option<String>, Query, description = "Also stream this showing's seat changes"),
-        ("compact" = Option<bool>, Query, description = "`true`: a status has `showings_version` instead of `showings`"),
+        ("compact" = Option<bool>, Query, description = "`true`: a status has `showings_version` instead of \
+            `showings`"),
         ("Last-Event-ID" = Option<String>, Header, description = "Id of the last event received")
     ),
     responses(

@@ -54,7 +54,8 @@ struct CheckInBody {
         (status = 200, description = "Already processed under this id"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` for a code if \
             `receipt.keys` is not set"),
-        (status = 409, description = "Problem `already-in` with `at` and `door`; `other-showing` with `showing`; `booking-cancelled`"),
+        (status = 409, description = "Problem `already-in` with `at` and `door`; `other-showing` with `showing`; \
+            `booking-cancelled`"),
         (status = 422, description = "Problem `invalid`: a mistyped reference, or a code that this usher did not \
             issue; `id-reused`")
     )

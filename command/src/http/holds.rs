@@ -93,7 +93,8 @@ struct BestBody {
         (status = 201, description = "Held", body = HoldAnswer),
         (status = 200, description = "Already held by the same request; returns the current hold"),
         (status = 403, description = "Problem `not-inside`"),
-        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
+        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
+            signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening`, `unknown-ticket` or `unknown-showing`"),
         (status = 409, description = "Problem `seats-taken` lists each seat with a reason (held, booked, blocked, \
             not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), \
@@ -152,7 +153,8 @@ struct SwapBody {
     responses(
         (status = 200, description = "Swapped, now or earlier; returns the current hold", body = HoldAnswer),
         (status = 403, description = "Problem `not-inside`"),
-        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
+        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
+            signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` \
             as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; \
@@ -181,7 +183,8 @@ async fn swap(
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path)),
     responses(
         (status = 200, description = "Released, now or earlier; returns the current hold", body = HoldAnswer),
-        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
+        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
+            signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `hold-booked`")
     )
@@ -209,7 +212,8 @@ async fn release(
     responses(
         (status = 201, description = "Extended; returns the current hold", body = HoldAnswer),
         (status = 200, description = "Already extended by the same request"),
-        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
+        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
+            signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `no-more-extensions`, `hold-over`, `hold-booked` or `id-in-use`"),
         (status = 422, description = "Problem `id-reused`")

@@ -33,7 +33,8 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
     responses(
         (status = 201, description = "Payment started; returns the current hold", body = HoldAnswer),
         (status = 200, description = "Already started by the same request"),
-        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed"),
+        (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
+            signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `hold-over`, `hold-booked`, `too-many-choices` or `id-in-use`; \
             `too-many-seats`: given the person's existing bookings, the payment would have to be refunded"),

@@ -64,9 +64,11 @@ struct JoinBody {
     responses(
         (status = 201, description = "Joined; tickets in the lobby have no number yet", body = TicketAnswer),
         (status = 200, description = "Already joined; returns the current ticket"),
-        (status = 403, description = "Problem `claim-needed`; `claim-refused` with a reason: malformed, too-large, algorithm, issuer, unknown-key, signature, audience, expired, not-yet-valid or subject"),
+        (status = 403, description = "Problem `claim-needed`; `claim-refused` with a reason: malformed, too-large, \
+            algorithm, issuer, unknown-key, signature, audience, expired, not-yet-valid or subject"),
         (status = 404, description = "Problem `unknown-opening`"),
-        (status = 409, description = "Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with the state of the person's ticket, or `too-many-tickets`"),
+        (status = 409, description = "Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with \
+            the state of the person's ticket, or `too-many-tickets`"),
         (status = 410, description = "Problem `subjects-destroyed`: the opening ended long ago, and its subject \
             key was destroyed"),
         (status = 429, description = "Problem `too-many-joins`: the per-address or per-opening rate limit was \
@@ -168,7 +170,8 @@ async fn leave(
     params(("opening" = String, Path), ("ticket" = String, Path)),
     request_body = Nothing,
     responses(
-        (status = 200, description = "Recorded; returns the ticket's state according to the log", body = PresenceAnswer),
+        (status = 200, description = "Recorded; returns the ticket's state according to the log",
+            body = PresenceAnswer),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
         (status = 410, description = "Problem `gone`: the ticket is done, left or spent")
     )
