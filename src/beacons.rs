@@ -115,8 +115,8 @@ impl Beacons {
         if !std::mem::replace(&mut waiting.told_overdue, true) {
             warn!(
                 %opening, round = beacon.round, round_at = %beacon.round_at,
-                "the beacon's round has not come: the draw waits for it or for the opening to be closed, and \
-                 is never held without it"
+                "the beacon round is overdue: the draw cannot run without it, and waits until it arrives or the \
+                 opening is closed"
             );
         }
     }
@@ -135,12 +135,12 @@ impl Beacons {
             Err(reason) => Err(reason),
         };
         match brought {
-            Ok(()) => info!(%opening, round = beacon.round, "brought the beacon's round from the relay"),
+            Ok(()) => info!(%opening, round = beacon.round, "submitted the beacon round from the relay"),
             Err(reason) => {
                 let (least, most) = AGAIN_AFTER;
                 let pause = least.saturating_mul(1 << waiting.tries.min(10)).min(most);
                 if waiting.tries == 0 {
-                    warn!(%opening, round = beacon.round, reason, "the relay's round is of no use; retrying");
+                    warn!(%opening, round = beacon.round, reason, "cannot use the relay's beacon round; retrying");
                 }
                 waiting.tries += 1;
                 waiting.not_before = Timestamp::now() + pause.mul_f64(rand::random_range(0.75..1.25));

@@ -43,8 +43,8 @@ pub(crate) fn listeners(config: &Config) -> usize {
             promised,
             listeners,
             open_files = limit(),
-            "query.updates_connections is lowered to what the limit of open files allows; raise that \
-             (`ulimit -Hn`, or LimitNOFILE in systemd)"
+            "lowered query.updates_connections to fit the open file limit; raise the limit (`ulimit -Hn`, or \
+             LimitNOFILE in systemd)"
         );
     }
     listeners

@@ -36,10 +36,10 @@ impl Shutdown {
             let (first, came) = (signals.next().await, Instant::now());
             told.leaving.cancel();
             let delay = if first == SignalKind::terminate() { delay } else { Duration::ZERO };
-            info!(signal = name(first), delay_s = delay.as_secs(), "stopping: not ready any more");
+            info!(signal = name(first), delay_s = delay.as_secs(), "stopping: reporting not ready");
             let ending = async {
                 tokio::time::sleep(delay).await;
-                info!("no new requests, the ones under way are finished");
+                info!("refusing new requests; draining requests in flight");
                 told.stop.cancel();
                 std::future::pending().await
             };
@@ -47,7 +47,7 @@ impl Shutdown {
                 again = signals.another(first, came) => again,
                 never = ending => never,
             };
-            warn!(signal = name(again), "stopping at once: a second signal came");
+            warn!(signal = name(again), "stopping immediately: received a second signal");
             std::process::exit(128 + again.as_raw_value());
         });
         Ok(shutdown)

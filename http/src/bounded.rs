@@ -121,7 +121,7 @@ impl Asked {
         around.times.record(method, route, status, took);
         let id_text = id.to_str().unwrap_or_default();
         if let Some(Fault(detail)) = response.extensions_mut().remove() {
-            error!(request = id_text, method, route, detail, "a request failed for a fault of ours");
+            error!(request = id_text, method, route, detail, "request failed with an internal error");
         }
         let (status, took_us) = (status.as_u16(), took.as_micros());
         debug!(request = id_text, method, route, status, took_us, "answered");

@@ -107,7 +107,7 @@ impl EmbeddedLog {
     ) -> Result<Self, OpenError> {
         let (file, pen) = LogFile::open(Arc::new(storage), partitions, index)
             .map_err(|error| OpenError::Storage { path: path.clone(), error: error.to_string() })?;
-        info!(file = %path, "the log is open");
+        info!(file = %path, "opened the log");
         Ok(Self { file: Arc::new(file), pen: Mutex::new(pen), failed: watch::Sender::new(None) })
     }
 

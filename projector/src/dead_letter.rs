@@ -40,7 +40,7 @@ impl DeadLetters for Logged {
             offset = letter.record.offset,
             reason = letter.reason,
             value,
-            "a dead letter"
+            "dead-lettered a record"
         );
         Ok(())
     }

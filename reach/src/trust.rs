@@ -24,7 +24,7 @@ fn authorities() -> &'static [CertificateDer<'static>] {
     AUTHORITIES.get_or_init(|| {
         let own = rustls_native_certs::load_native_certs();
         for fault in own.errors {
-            warn!(%fault, "some of the authorities that this machine trusts cannot be read");
+            warn!(%fault, "failed to load some system CA certificates");
         }
         let mut all = own.certs;
         all.extend_from_slice(webpki_root_certs::TLS_SERVER_ROOT_CERTS);

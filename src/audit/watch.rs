@@ -78,7 +78,7 @@ impl Publishing {
         if let Err(fault) = &published
             && !self.failed
         {
-            warn!(%fault, "a checkpoint was not published, or not witnessed; it is tried again with the next one");
+            warn!(%fault, "failed to publish or witness a checkpoint; retrying with the next one");
         }
         self.failed = published.is_err();
     }
@@ -99,7 +99,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     for head in publishing.iter().flat_map(|publishing| publishing.publisher.heads()) {
         opened.judge.told(head);
     }
-    info!(log = opened.place, "every rule is watched");
+    info!(log = opened.place, "monitoring all rules");
     for rule in Rule::ALL {
         metrics::broken(name(&rule), 0);
     }
@@ -136,7 +136,7 @@ async fn watch(
             }
             Err(Failure::Log(why)) if opened.may_come_back() => {
                 if !std::mem::replace(&mut is_away, true) {
-                    warn!(why, "the log cannot be read; it is tried again");
+                    warn!(why, "failed to read the log; retrying");
                 }
                 readiness.set("audit", Err(why));
                 tokio::time::sleep(TRIES_EVERY).await;
@@ -146,7 +146,7 @@ async fn watch(
             Err(failure) => return Err(failure),
         }
         if std::mem::take(&mut is_away) {
-            info!("the log can be read again");
+            info!("the log is readable again");
         }
         let (read, all) = opened.so_far();
         metrics::unchecked(all.saturating_sub(read));
@@ -166,7 +166,7 @@ fn tell(opened: &Opened, known: &mut BTreeMap<Rule, u64>) {
         let (opening, offset) = (&violation.opening, violation.offset);
         error!(
             %opening, offset, rule = name(&violation.broken.rule()), what = %violation.broken,
-            "A RULE WAS BROKEN: `usher audit report` shows what it cost whom"
+            "A RULE WAS BROKEN: `usher audit report` shows who was affected and how"
         );
     }
     for rule in Rule::ALL {

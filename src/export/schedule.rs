@@ -38,7 +38,7 @@ pub(crate) async fn keep(config: Arc<Config>, stop: CancellationToken) {
         match exported {
             Some(Ok(openings)) => info!(openings, folder = config.export.dir, "exported"),
             Some(Err(Failure::Asked(why) | Failure::Log(why))) => {
-                warn!(why, folder = config.export.dir, "not all was exported; it is tried again next time");
+                warn!(why, folder = config.export.dir, "export incomplete; retrying on the next run");
             }
             None => {}
         }

@@ -121,7 +121,7 @@ impl Lines {
             };
             // A line takes one request at a time, and has none now.
             if self.lines[line].1.try_send(job).is_err() {
-                tracing::error!(line, "a line is gone");
+                tracing::error!(line, "a connection task has exited");
             }
         }
     }

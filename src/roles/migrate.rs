@@ -25,11 +25,11 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
                 topic = kafka.topic,
                 partitions = facts.partitions,
                 replicas = facts.replicas,
-                "the topics are there"
+                "the topics exist"
             );
         }
         Err(missing) if !has_database => return Err(missing),
-        Err(_) => info!("no kafka.brokers: the topics are left alone"),
+        Err(_) => info!("kafka.brokers is not set; skipping the topics"),
     }
     if has_database {
         let pool = servers::postgres(&config)?;
@@ -40,19 +40,19 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
         if let Some(role) = analyst {
             let writes = let_analyst_in(&pool, &role).await;
             let writes = writes.map_err(|error| RoleError::Other(error.to_string()))?;
-            info!(role, "the role reads the views of the schema analytics");
+            info!(role, "granted the role read access to the views in schema analytics");
             if writes == Writes::LargeObjects {
                 warn!(
                     role,
-                    "the role can still make large objects: only a superuser can forbid them to everybody, with the \
-                     same command"
+                    "the role can still create large objects: run this command as a superuser to revoke that from \
+                     all roles"
                 );
             }
         }
     } else if analyst.is_some() {
         return Err(ConfigError::Missing("postgres.url", "POSTGRES__URL").into());
     } else {
-        info!("no postgres.url: the tables are left alone");
+        info!("postgres.url is not set; skipping database migrations");
     }
     Ok(())
 }
@@ -63,7 +63,7 @@ async fn mend(kafka: &KafkaConfig) -> Result<(), RoleError> {
         info!(topic = kafka.topic, setting = %fault.setting, was = fault.actual, "mended");
     }
     if mended.is_empty() {
-        info!(topic = kafka.topic, "the topic's settings need no mending");
+        info!(topic = kafka.topic, "the topic's settings need no repair");
     }
     Ok(())
 }

@@ -115,7 +115,7 @@ pub(crate) fn draw_keys(config: &Config, made: Option<SecretString>) -> Result<A
         move |config| draw_keys_of(config, made.clone()),
         move |ring| {
             if let Err(error) = renewing.renew(&ring) {
-                warn!(%error, "draw.keys: the new ring cannot be used; the old one serves on");
+                warn!(%error, "draw.keys: cannot use the new key ring; keeping the previous one");
             }
         },
     );
@@ -215,7 +215,10 @@ pub(crate) fn tell_of_proxies(rates: &Arc<JoinRates>, readiness: Readiness) {
 pub(crate) fn writer_config(config: &Config, address: String, draw_keys: Arc<DrawKeys>) -> WriterConfig {
     let snapshots = Snapshots::in_directory(config.data.dir.join("snapshots"));
     let shelf = snapshots.shelf().inspect_err(|fault| {
-        warn!(%fault, dir = %config.data.dir.display(), "closed openings stay in memory: nothing can be written there");
+        warn!(
+            %fault, dir = %config.data.dir.display(),
+            "the directory is not writable; closed openings stay in memory"
+        );
     });
     WriterConfig {
         max_in_flight: config.writer.max_in_flight,
@@ -289,7 +292,7 @@ pub(crate) async fn serve(
     tokio::select! {
         served = serving => Ok(served?),
         () = async { stop.cancelled().await; tokio::time::sleep(DRAIN).await } => {
-            warn!(waited_s = DRAIN.as_secs(), "requests that were still under way are cut off");
+            warn!(waited_s = DRAIN.as_secs(), "aborting requests that are still in flight");
             Ok(())
         }
     }

@@ -223,7 +223,7 @@ fn kept_secret(dir: &Path, name: &str) -> Result<SecretString, RoleError> {
     let file = dir.join(name);
     if !file.exists() {
         text_file::replace(dir, name, &auth::mint())?;
-        info!(file = %file.display(), "made a secret key");
+        info!(file = %file.display(), "generated a secret key");
     }
     Ok(SecretString::from(fs::read_to_string(file)?.trim().to_owned()))
 }

@@ -23,7 +23,7 @@ pub(super) async fn heed(
 ) {
     if tokio::time::timeout(TOLD_WITHIN, members.wait_for(Option::is_some)).await.is_err() {
         warn!(
-            "the brokers do not tell whether instances of an older usher run: replace them before you use what is new"
+            "cannot detect older usher instances through the brokers: replace them before using new features"
         );
         format.store(formats::NEWEST, Ordering::Relaxed);
     }
@@ -35,11 +35,11 @@ pub(super) async fn heed(
             let why = (found.format < formats::NEWEST).then(|| older(&found));
             match &why {
                 Some(why) if said.as_ref() != Some(why) => {
-                    warn!(why, "two versions beside each other");
+                    warn!(why, "instances are running different versions");
                     readiness.set_in_part(PART, why.clone());
                 }
                 None if said.is_some() => {
-                    info!("all instances read what is new");
+                    info!("all instances support the newest format");
                     readiness.set(PART, Ok(()));
                 }
                 _ => {}

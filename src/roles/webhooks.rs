@@ -97,13 +97,13 @@ impl Webhooks {
         let mut told = false;
         while let Err(error) = webhooks::in_time(self.outbox.know(&names)).await {
             if !std::mem::replace(&mut told, true) {
-                warn!(%error, "waiting for the outbox of webhooks (`usher migrate` makes its tables)");
+                warn!(%error, "waiting for the webhook outbox (`usher migrate` creates its tables)");
             }
             if stop.run_until_cancelled(tokio::time::sleep(LOOK_AGAIN)).await.is_none() {
                 return false;
             }
         }
-        info!(receivers = names.join(", "), "webhooks are sent");
+        info!(receivers = names.join(", "), "started webhook delivery");
         true
     }
 
@@ -150,7 +150,7 @@ struct WebhooksState {
 }
 
 fn away(error: OutboxError) -> Problem {
-    tracing::debug!(%error, "the outbox could not be asked");
+    tracing::debug!(%error, "failed to query the outbox");
     Problem::unavailable("outbox-unavailable", "the outbox of webhooks cannot be reached now")
 }
 
@@ -267,7 +267,7 @@ async fn redrive(
         return Err(Problem::not_found("there is no such receiver"));
     }
     let redriven = outbox.redrive(&receiver, &opening).await.map_err(away)?;
-    info!(%opening, receiver, redriven, by = %actor, "webhooks are sent again");
+    info!(%opening, receiver, redriven, by = %actor, "redriving webhooks");
     Ok(axum::Json(RedrivenDocument { redriven }).into_response())
 }
 

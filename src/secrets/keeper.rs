@@ -60,7 +60,7 @@ impl Renewal {
         let Some(shared) = &self.0 else { return };
         let follower = move |config: &Config| match make(config) {
             Ok(new) => take(new),
-            Err(error) => warn!(%error, "a new secret cannot be used; the old one serves on"),
+            Err(error) => warn!(%error, "cannot use a new secret; keeping the previous one"),
         };
         let mut followers = shared.followers.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(newest) = &followers.newest {
@@ -124,9 +124,9 @@ impl Keeper {
         }
         match (&fault, std::mem::replace(is_away, fault.is_some())) {
             (Some(why), false) => {
-                warn!(why, "a secret cannot be fetched again; the one that is known serves on")
+                warn!(why, "failed to refresh a secret; keeping the cached value")
             }
-            (None, true) => info!("secrets can be fetched again"),
+            (None, true) => info!("secret refresh has recovered"),
             _ => {}
         }
         if are_same(&contents, &self.contents) {
@@ -135,14 +135,14 @@ impl Keeper {
         self.contents = contents;
         match Config::filled(&self.layers, &self.contents) {
             Ok(config) => {
-                info!("secrets were renewed");
+                info!("rotated secrets");
                 let mut followers = shared.followers.lock().unwrap_or_else(PoisonError::into_inner);
                 followers.all.iter().for_each(|follower| follower(&config));
                 followers.newest = Some(config);
                 true
             }
             Err(error) => {
-                warn!(%error, "the new secrets cannot be used; the old ones serve on");
+                warn!(%error, "cannot use the new secrets; keeping the previous ones");
                 false
             }
         }

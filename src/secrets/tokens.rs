@@ -53,7 +53,7 @@ pub(crate) async fn keep(giver: Giver, security: Security, refused: Arc<Notify>)
         let pause = match giver.token(aws.as_ref()).await {
             Ok(token::Token { value, principal, expires_at }) => {
                 if std::mem::take(&mut failures) > 0 {
-                    info!("there are tokens for Kafka again");
+                    info!("Kafka token refresh has recovered");
                 }
                 let life = expires_at.duration_since(SystemTime::now()).unwrap_or_default();
                 security.show(Ok(Token { value, principal, expires_at }));
@@ -61,7 +61,7 @@ pub(crate) async fn keep(giver: Giver, security: Security, refused: Arc<Notify>)
             }
             Err(why) => {
                 if failures == 0 {
-                    warn!(why, "no token to log in to Kafka with; retrying");
+                    warn!(why, "failed to get a Kafka authentication token; retrying");
                 }
                 failures += 1;
                 security.show(Err(why));

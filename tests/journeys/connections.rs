@@ -128,8 +128,8 @@ async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_othe
     assert!(said["parts"]["connections"].as_str().unwrap().contains("limit of open files"), "{said}");
 
     drop((pages, silent));
-    logged(&usher, "connections are accepted again").await;
-    assert_eq!(usher.log().matches("no more connections are accepted").count(), 1, "{}", usher.log());
+    logged(&usher, "accepting connections again").await;
+    assert_eq!(usher.log().matches("connection limit reached").count(), 1, "{}", usher.log());
     assert_eq!(usher.readiness().await.unwrap()["parts"]["connections"], Value::Null);
     let (_page, text) = listen(&usher, "event: status").await;
     assert!(text.starts_with("HTTP/1.1 200 OK"), "{text}");

@@ -243,7 +243,7 @@ async fn who_books_a_swapped_hold_without_naming_its_seats_is_warned_of() {
         let paid = json!({ "hold": hold, "payment_reference": format!("paid-{hold}") });
         let booked = doors.command(Method::PUT, &format!("/bookings/{booking}"), merchant, Some(paid)).await;
         assert_eq!(booked.status, 201, "{booked:?}");
-        let warned = usher.log().contains("after the visitor had swapped them");
+        let warned = usher.log().contains("after a seat swap");
         assert_eq!(warned, other.is_some(), "{}", usher.log());
     }
 }

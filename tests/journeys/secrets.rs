@@ -226,7 +226,7 @@ async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
     );
     for process in roles.commands.iter().chain([&roles.projector, &roles.query]) {
         let log = process.log();
-        assert!(log.contains("secrets were renewed"), "{log}");
+        assert!(log.contains("rotated secrets"), "{log}");
         assert!(!["kafka-", "redis-", "postgres-"].iter().any(|secret| log.contains(secret)), "{log}");
     }
 }
@@ -249,7 +249,7 @@ async fn without_secrets_manager_the_known_secret_serves_on_and_no_role_starts()
     usher.ready().await;
     drop(aws);
     let begun = Instant::now();
-    while !usher.log().contains("the one that is known serves on") {
+    while !usher.log().contains("keeping the cached value") {
         assert!(begun.elapsed() < WITHIN, "{}", usher.log());
         tokio::time::sleep(Duration::from_millis(100)).await;
     }

@@ -117,7 +117,7 @@ async fn a_collector_that_is_away_holds_up_nobody() {
     doors.schedule(40, 10).await;
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     let begun = Instant::now();
-    while !roles.commands[0].log().contains("the collector of traces takes none") {
+    while !roles.commands[0].log().contains("trace export failed") {
         assert!(begun.elapsed() < PATIENCE, "{}", roles.commands[0].log());
         tokio::time::sleep(Duration::from_millis(50)).await;
     }

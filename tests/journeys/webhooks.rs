@@ -111,7 +111,7 @@ async fn an_operator_sees_a_dead_letter_and_has_it_sent_again() {
     };
     assert_eq!((&dead[0]["type"], &dead[1]["type"]), (&json!("seats.held"), &json!("booking.confirmed")));
     assert_eq!(dead[0]["fault"], "answered 400 Bad Request");
-    assert!(roles.projector.log().contains("a webhook is a dead letter"), "{}", roles.projector.log());
+    assert!(roles.projector.log().contains("dead-lettered a webhook"), "{}", roles.projector.log());
 
     shop.answer.store(200, Ordering::Relaxed);
     let post = reqwest::Method::POST;

@@ -90,8 +90,8 @@ impl Client {
     fn say(&self, fault: Option<String>) {
         let was_away = self.is_away.swap(fault.is_some(), Ordering::Relaxed);
         match fault {
-            Some(fault) if !was_away => warn!(fault, "the collector of traces takes none; they are dropped"),
-            None if was_away => info!("the collector of traces is back"),
+            Some(fault) if !was_away => warn!(fault, "trace export failed; dropping traces"),
+            None if was_away => info!("trace export has recovered"),
             _ => {}
         }
     }

@@ -51,7 +51,7 @@ pub fn start(endpoint: &str, ratio: f64, role: &str) -> Result<(), CollectorErro
 /// needs the runtime still.
 pub fn stop() {
     if let Some(Err(error)) = TRACER.get().map(|tracer| tracer.spans.shutdown_with_timeout(LAST_WORD)) {
-        info!(%error, "the last traces did not reach the collector");
+        info!(%error, "failed to flush the last traces to the collector");
     }
 }
 
@@ -112,7 +112,7 @@ impl Step {
         if let Place::Request(name) = place {
             let took_ms =
                 span.end_time.duration_since(span.start_time).unwrap_or_default().as_secs_f64() * 1e3;
-            info!(trace_id = %command.0.simple(), command = name, outcome, took_ms, "followed a command");
+            info!(trace_id = %command.0.simple(), command = name, outcome, took_ms, "traced a command");
         }
         tracer.spans.on_end(span);
     }

@@ -24,7 +24,7 @@ pub async fn destroy_when_over(store: Arc<dyn SubjectKeyStore>, writers: Writers
         ticks.tick().await;
         let destroying = destroy_due(&*store, &writers, keep_days, Timestamp::now());
         if tokio::time::timeout(LOOK_EVERY, destroying).await.is_err() {
-            warn!("old subject keys were not destroyed: their store does not answer; trying again");
+            warn!("cannot destroy expired subject keys: the key store is not responding; retrying");
         }
     }
 }
@@ -33,7 +33,7 @@ pub async fn destroy_when_over(store: Arc<dyn SubjectKeyStore>, writers: Writers
 pub async fn destroy_due(store: &dyn SubjectKeyStore, writers: &Writers, keep_days: u32, now: Timestamp) {
     let openings = match store.openings().await {
         Ok(openings) => openings,
-        Err(fault) => return warn!(%fault, "old subject keys are not destroyed now"),
+        Err(fault) => return warn!(%fault, "postponed destroying expired subject keys"),
     };
     for opening in openings {
         let Some(over_at) = over_at(writers, &opening).await else { continue };
@@ -41,8 +41,8 @@ pub async fn destroy_due(store: &dyn SubjectKeyStore, writers: &Writers, keep_da
             continue;
         }
         match store.destroy(&opening).await {
-            Ok(_) => info!(%opening, keep_days, "destroyed the subject key: the opening is long over"),
-            Err(fault) => warn!(%opening, %fault, "an old subject key could not be destroyed"),
+            Ok(_) => info!(%opening, keep_days, "destroyed the expired subject key of an ended opening"),
+            Err(fault) => warn!(%opening, %fault, "failed to destroy an expired subject key"),
         }
     }
 }

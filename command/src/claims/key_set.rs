@@ -187,8 +187,8 @@ impl KeySet {
             if is_in_clear(&url) {
                 warn!(
                     issuer = name,
-                    "the issuer's keys come over plain http from another machine: whoever can change them on \
-                     the way can join as anybody; give `jwks` an https address, or a file"
+                    "the issuer's keys are fetched over plain http from another host: an on-path attacker can join \
+                     as anybody; set `jwks` to an https URL or a file"
                 );
             }
             (Source::Url(place.to_owned(), Box::new(Fetcher::new()?)), URL_FRESH_FOR)
@@ -265,14 +265,14 @@ impl KeySet {
         match read {
             Ok(keys) => {
                 if state.read_at.is_none() {
-                    info!(issuer = self.name, keys = keys.len(), "read the issuer's keys");
+                    info!(issuer = self.name, keys = keys.len(), "loaded the issuer's keys");
                 }
                 state.keys = keys;
                 state.read_at = Some(Instant::now());
                 Ok(())
             }
             Err(error) => {
-                warn!(issuer = self.name, %error, "the issuer's keys cannot be read; the old ones stay");
+                warn!(issuer = self.name, %error, "failed to load the issuer's keys; keeping the previous keys");
                 Err(error)
             }
         }

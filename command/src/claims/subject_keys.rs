@@ -178,7 +178,10 @@ impl SubjectKeys {
                 let mut reported = self.reported.lock().unwrap_or_else(PoisonError::into_inner);
                 if reported.is_none_or(|at| at.elapsed() > FRESH_FOR) {
                     *reported = Some(Instant::now());
-                    error!(%opening, "refusing claims: the subject key is missing; restore it with `usher log copy --state-only`");
+                    error!(
+                        %opening,
+                        "refusing claims: the subject key is missing; restore it with `usher log copy --state-only`"
+                    );
                 }
                 Err(NoSubject::Missing)
             }
@@ -188,7 +191,7 @@ impl SubjectKeys {
             }
             Err(fault) => {
                 let old = self.recent(opening, KEPT_FOR).ok_or_else(|| fault.clone())?;
-                warn!(%opening, %fault, "a subject key is used that could not be read again");
+                warn!(%opening, %fault, "failed to reload a subject key; using the cached key");
                 Ok(old)
             }
         }

@@ -80,8 +80,7 @@ async fn confirm(
     {
         warn!(
             %opening, %hold, %booking,
-            "booked without `seats`, after the visitor had swapped them: other seats may have been paid for; \
-             name them with each booking"
+            "booked without `seats` after a seat swap: the payment may be for other seats; send them with each booking"
         );
     }
     answer::respond(&opening, partition, reply)

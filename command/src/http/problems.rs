@@ -199,7 +199,7 @@ pub(super) fn no_subject(missing: NoSubject) -> Problem {
         NoSubject::Missing => claims_unavailable()
             .detail("the opening's subject key is missing; the operator must restore it from a backup"),
         NoSubject::Store(fault) => {
-            tracing::error!(%fault, "claims cannot be taken now");
+            tracing::error!(%fault, "claims are temporarily unavailable");
             claims_unavailable()
         }
     }

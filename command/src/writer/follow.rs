@@ -128,7 +128,7 @@ impl Follower {
                 }
                 Err(fault) => {
                     if !warned {
-                        warn!(partition = self.partition, %fault, "the log's end cannot be read; retrying");
+                        warn!(partition = self.partition, %fault, "failed to read the log's end offset; retrying");
                         warned = true;
                     }
                     tokio::time::sleep(READ_AGAIN_AFTER).await;
@@ -159,13 +159,13 @@ impl Follower {
                 }
                 Err(ReadError::Retryable(fault)) => {
                     if !failing {
-                        warn!(partition = self.partition, %fault, "the log cannot be read; retrying");
+                        warn!(partition = self.partition, %fault, "failed to read the log; retrying");
                     }
                     failing = true;
                     tokio::time::sleep(READ_AGAIN_AFTER).await;
                 }
                 Err(ReadError::Terminal(fault)) => {
-                    error!(partition = self.partition, %fault, "the partition cannot be followed any more");
+                    error!(partition = self.partition, %fault, "cannot continue reading the partition");
                     drop(self.inbox.send(Input::Unreadable(self.partition, fault)));
                     return self.orders.changed().await.is_err();
                 }

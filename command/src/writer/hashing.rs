@@ -74,7 +74,7 @@ impl<T> Partition<T> {
         let seed = match seed.transpose() {
             Ok(seed) => seed,
             Err(fault) => {
-                error!(%opening, %fault, "the draw cannot be held: its key is missing");
+                error!(%opening, %fault, "cannot run the draw: its key is missing");
                 return Hashes::Impossible;
             }
         };

@@ -52,7 +52,7 @@ impl Noticing {
     pub(super) fn stop(self) {
         drop(self.stop);
         if self.thread.join().is_err() {
-            error!("the thread of presence had panicked");
+            error!("the presence thread panicked");
         }
     }
 }

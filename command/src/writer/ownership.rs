@@ -76,7 +76,7 @@ impl<T> Partition<T> {
         };
         match Record::of_writer(stamp, &Event::WriterClaimed(takeover)) {
             Ok(record) => self.outputs.push(Output::Append(vec![record])),
-            Err(fault) => error!(partition = self.id, %fault, "a takeover cannot be encoded"),
+            Err(fault) => error!(partition = self.id, %fault, "cannot encode a takeover record"),
         }
     }
 

@@ -238,20 +238,17 @@ impl<T> Partition<T> {
         let (offset, appended_at) = (first.stored.offset, first.stored.appended_at);
         let pass_over = self.config.pass_over.contains(&Place { partition: self.id, offset });
         if pass_over {
-            warn!(partition = self.id, offset, "a record stays without effect, as `writer.pass_over` says");
+            warn!(partition = self.id, offset, "skipped a record listed in `writer.pass_over`");
         }
         match self.confirmed.fold_with(first, numbering, pass_over) {
             Ok(Verdict::Void) => {
                 metrics::counter!("usher_void_records_total", "reader" => "writer").increment(1);
-                warn!(
-                    partition = self.id,
-                    offset, "ignored a record of a writer that had lost the partition"
-                );
+                warn!(partition = self.id, offset, "ignored a record from a fenced writer");
             }
             Ok(Verdict::Takeover) => self.takeover_folded(appended_at, now, random),
             Ok(Verdict::Valid) => {}
             Err(fault @ Unfoldable::Lost(_)) => {
-                error!(partition = self.id, %fault, "reading the log again");
+                error!(partition = self.id, %fault, "replaying the log");
                 self.start_over();
             }
             Err(fault) => {
@@ -316,7 +313,10 @@ impl<T> Partition<T> {
                         }
                         Err(error) => error.to_string(),
                     };
-                    warn!(partition = self.id, tenure = report.tenure, n = report.n, %reason, "this instance has lost the partition");
+                    warn!(
+                        partition = self.id, tenure = report.tenure, n = report.n, %reason,
+                        "this instance has lost the partition"
+                    );
                     self.over(now);
                 }
                 Progress::Over => {}
@@ -403,7 +403,7 @@ impl<T> Partition<T> {
                     sent_at: self.now,
                 });
             }
-            Err(fault) => error!(partition = self.id, %fault, "a sign of life cannot be encoded"),
+            Err(fault) => error!(partition = self.id, %fault, "cannot encode a writer heartbeat"),
         }
     }
 
@@ -431,7 +431,10 @@ impl<T> Partition<T> {
                     Ok(None) => {}
                     // It did fit the working copy, which is made of the same events.
                     Err(fault) => {
-                        error!(partition = self.id, %opening, %fault, "an own event does not fit; reading the log again");
+                        error!(
+                            partition = self.id, %opening, %fault,
+                            "failed to apply this writer's own event; replaying the log"
+                        );
                         self.over(self.now);
                         return self.start_over();
                     }

@@ -65,7 +65,10 @@ impl<T> Partition<T> {
                 Ok(()) => changes.push(Change { opening, what: vec![What::Rests] }),
                 Err(fault) => {
                     if !std::mem::replace(&mut self.rest.is_full, true) {
-                        warn!(partition = self.id, %fault, "closed openings stay in memory: they cannot be written to the disk");
+                        warn!(
+                            partition = self.id, %fault,
+                            "cannot evict closed openings to disk; keeping them in memory"
+                        );
                     }
                     return self.rest.next.clear();
                 }
@@ -123,7 +126,10 @@ impl<T> Partition<T> {
     }
 
     fn lost(&mut self, opening: &OpeningId, fault: &Fault, now: Timestamp) {
-        error!(partition = self.id, %opening, %fault, "a closed opening cannot be read back from the disk; reading the log again");
+        error!(
+            partition = self.id, %opening, %fault,
+            "failed to reload an evicted opening from disk; replaying the log"
+        );
         self.over(now);
         self.start_over();
     }

@@ -41,7 +41,7 @@ impl<T> Partition<T> {
     }
 
     pub(super) fn is_of_another_log(&mut self) {
-        warn!(partition = self.id, "a snapshot is of another log, and not used");
+        warn!(partition = self.id, "ignoring a snapshot from a different log");
         self.start_over();
     }
 

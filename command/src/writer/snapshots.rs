@@ -79,7 +79,7 @@ impl Snapshots {
                 let position = state.position;
                 match snapshots.keep(partition, state) {
                     Ok(()) => debug!(partition, position, "took a snapshot"),
-                    Err(fault) => warn!(partition, %fault, "a snapshot could not be written"),
+                    Err(fault) => warn!(partition, %fault, "failed to write a snapshot"),
                 }
             }
         })?;
@@ -93,7 +93,7 @@ impl Snapshots {
             Ok(state) => Some(state),
             Err(Fault::File(fault)) if fault.kind() == io::ErrorKind::NotFound => None,
             Err(fault) => {
-                info!(file = %file.display(), %fault, "a snapshot is not used");
+                info!(file = %file.display(), %fault, "ignoring a snapshot");
                 None
             }
         }

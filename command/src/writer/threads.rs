@@ -143,7 +143,7 @@ impl WriterThreads {
         self.noticing.stop();
         for thread in self.threads.into_iter().chain(self.snapshots) {
             if thread.join().is_err() {
-                error!("a writer thread had panicked");
+                error!("a writer thread panicked");
             }
         }
     }
@@ -381,7 +381,7 @@ impl WriterThread {
             drop(own.send(Input::Hashed { partition, purpose, opening, command }));
         });
         if let Err(fault) = spawned {
-            error!(partition, %fault, "no thread for the draw's hashes; the tenure goes on without the draw");
+            error!(partition, %fault, "cannot start the draw's hashing thread; the tenure continues without the draw");
         }
     }
 }

@@ -91,7 +91,7 @@ impl Crowd {
         if self.last.replace(Instant::now()).is_some() {
             return;
         }
-        warn!(why, "no more connections are accepted, but for health checks and commands");
+        warn!(why, "connection limit reached; accepting only health checks and commands");
         // Whoever is connected goes on, and so do commands: a process that was
         // not ready would lose them, and its crowd would fill the next one.
         self.readiness
@@ -111,7 +111,7 @@ impl Crowd {
         let free = open.as_fd().try_clone_to_owned().is_ok_and(|probe| room.stay(&probe) == Stay::Long);
         if free {
             self.last = None;
-            info!("connections are accepted again");
+            info!("accepting connections again");
             self.readiness.set(PART, Ok(()));
         } else {
             self.last = Some(Instant::now());

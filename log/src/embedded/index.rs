@@ -35,7 +35,7 @@ impl Index {
     /// The one in `path`, if it is of the file in `window` with so many partitions.
     pub(super) fn read(path: &Path, window: &mut Window, partitions: usize) -> Option<Self> {
         let read = snapshot::read::<Self>(path, VERSION);
-        let (index, _) = read.inspect_err(|fault| debug!(%fault, "the log is read as a whole")).ok()?;
+        let (index, _) = read.inspect_err(|fault| debug!(%fault, "scanning the whole log")).ok()?;
         let (begin, last) = index.last;
         let is_known = window.frame(begin).ok()? == Some(last);
         (is_known && index.partitions.len() == partitions).then_some(index)
@@ -47,7 +47,7 @@ impl Index {
             return;
         }
         if let Err(fault) = snapshot::write(path, VERSION, |_| Ok(self)) {
-            debug!(%fault, "the next start reads the log as a whole");
+            debug!(%fault, "the next start will scan the whole log");
         }
     }
 }

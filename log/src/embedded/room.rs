@@ -122,7 +122,7 @@ impl Shared {
             }
             let position = self.end.load(Ordering::Acquire);
             if let Err(fault) = self.file.write_all_at(zeros.bytes(), position) {
-                warn!(%fault, "no more room is made in the log's file; appends take longer, as long as any fit");
+                warn!(%fault, "log file preallocation failed; appends will be slower, until space runs out");
                 return;
             }
             self.end.store(position + PIECE as u64, Ordering::Release);

@@ -54,7 +54,7 @@ impl Contact {
     /// Something came back from a broker.
     pub(super) fn reached(&self) {
         if self.0.away.load(Ordering::Relaxed) && self.0.away.swap(false, Ordering::Relaxed) {
-            info!("Kafka is reached again");
+            info!("reconnected to Kafka");
         }
     }
 
@@ -214,7 +214,7 @@ pub(super) fn drop_elsewhere<T: Send + 'static>(client: T) {
         drop(counted);
     };
     if let Err(fault) = dropper.spawn(end) {
-        warn!(%fault, "no thread for ending a Kafka client; it was ended on the spot");
+        warn!(%fault, "cannot start a thread to close a Kafka client; closed it synchronously");
     }
 }
 

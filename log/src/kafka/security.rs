@@ -267,7 +267,7 @@ fn take_password<C: ClientContext>(client: &Client<C>, state: &State) {
     if let Some(Login::Password { username, password, .. }) = &state.access.login
         && let Err(fault) = client.sasl_set_credentials(username.expose_secret(), password.expose_secret())
     {
-        warn!(%fault, "a client of Kafka did not take the new password");
+        warn!(%fault, "failed to update a Kafka client's password");
     }
 }
 
@@ -301,7 +301,7 @@ impl<C: ClientContext + 'static> Replaceable for AdminClient<C> {
         if let (Some(Login::Token), Ok(token)) = (&state.access.login, state.good_token())
             && let Err(fault) = usher_log_token::give(self.inner(), &token)
         {
-            warn!(fault, "a client of Kafka did not take the new token");
+            warn!(fault, "failed to update a Kafka client's token");
         }
     }
 }

@@ -299,7 +299,7 @@ impl<P: Part> Lanes<P> {
     /// Something of a partition was in a file, and cannot be read: its projection
     /// finds it empty, and reads the log again.
     fn begin_anew(&self, partition: Partition, fault: &Fault) -> Result<(), ViewError> {
-        warn!(view = P::VIEW, partition, %fault, "an opening cannot be read back: reading the log again");
+        warn!(view = P::VIEW, partition, %fault, "failed to reload an evicted opening; replaying the log");
         let mut lane = self.lane(partition)?.write().unwrap_or_else(PoisonError::into_inner);
         let stood = lane.checkpoint.position.max(lane.stood);
         *lane = Lane { stood, ..Lane::default() };

@@ -64,7 +64,7 @@ pub async fn look_after(
         match looked.await {
             Ok(()) => told = false,
             Err(fault) if !told => {
-                warn!(directory = %directory.display(), %fault, "views cannot be written, and stay in memory");
+                warn!(directory = %directory.display(), %fault, "cannot evict views to disk; keeping them in memory");
                 told = true;
             }
             Err(_) => {}
@@ -98,6 +98,6 @@ async fn rest(
 pub async fn end(queues: &MemoryQueues, bookings: &MemoryBookings) {
     let (queues, bookings) = tokio::join!(queues.end(), bookings.end());
     if let Err(fault) = queues.and(bookings) {
-        warn!(%fault, "a snapshot could not be written: the next start reads more of the log");
+        warn!(%fault, "failed to write a snapshot; the next start will replay more of the log");
     }
 }

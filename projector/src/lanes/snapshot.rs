@@ -226,13 +226,13 @@ impl<P: Part> Lanes<P> {
             Ok(read) => read,
             Err(Fault::File(fault)) if fault.kind() == ErrorKind::NotFound => return Ok(()),
             Err(fault) => {
-                info!(file = %file.display(), %fault, "a snapshot is not used: reading the log from its start");
+                info!(file = %file.display(), %fault, "ignoring a snapshot; replaying the log from the start");
                 return Ok(());
             }
         };
         let before = snapshots.before(partition, index.checkpoint.position).await;
         if before.map_err(unavailable)? != Some(index.last) {
-            warn!(file = %file.display(), "a snapshot is of another log, and not used");
+            warn!(file = %file.display(), "ignoring a snapshot from a different log");
             return Ok(());
         }
         P::know_common(&self.common, index.common, &shelf);

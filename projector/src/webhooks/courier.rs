@@ -166,7 +166,7 @@ impl Courier {
             if let Err(error) = &taken
                 && !is_outbox_away
             {
-                warn!(receiver = name, %error, "no webhook can be sent; retrying");
+                warn!(receiver = name, %error, "cannot dispatch webhooks; retrying");
             }
             is_outbox_away = taken.is_err();
             for line in taken.unwrap_or_default() {
@@ -187,7 +187,7 @@ impl Courier {
             Ok(()) | Err(OutboxError::Lost) => {}
             // What was sent and not kept is sent again when the lease is over.
             Err(error) => {
-                warn!(receiver = line.receiver, opening = %line.opening, %error, "a webhook's state was not kept")
+                warn!(receiver = line.receiver, opening = %line.opening, %error, "failed to store a webhook's state")
             }
         }
     }
@@ -232,7 +232,7 @@ impl Courier {
             in_time(self.outbox.bury(line, &message, &fault.failure, self.lease())).await?;
             self.count("usher_webhooks_dead_total");
             let (receiver, id, fault) = (&line.receiver, &message.id, &fault.failure.fault);
-            error!(receiver, opening = %line.opening, id, fault, "a webhook is a dead letter: an operator may redrive it");
+            error!(receiver, opening = %line.opening, id, fault, "dead-lettered a webhook; an operator can redrive it");
         }
         in_time(self.outbox.give_back(line)).await
     }
@@ -281,7 +281,7 @@ impl Courier {
             metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(0.0);
         }
         if self.is_away.swap(false, Ordering::Relaxed) {
-            info!(receiver = self.receiver().name, "the receiver takes webhooks again");
+            info!(receiver = self.receiver().name, "the webhook receiver has recovered");
         }
     }
 
@@ -293,14 +293,14 @@ impl Courier {
                 true => "it is sent nothing more until usher starts again: take it out, or give it a new url",
                 false => "what it refuses becomes dead letters: take it out, or give it a new url",
             };
-            error!(receiver = line.receiver, what_to_do, "the receiver says that it is gone for good (410)");
+            error!(receiver = line.receiver, what_to_do, "the webhook receiver responded with 410 Gone");
         }
     }
 
     fn is_not_there(&self, line: &Line, message: &Message, fault: &Fault) {
         if !self.is_away.swap(true, Ordering::Relaxed) {
             let (receiver, id, fault) = (&line.receiver, &message.id, &fault.failure.fault);
-            warn!(receiver, opening = %line.opening, id, fault, "the receiver did not take a webhook; retrying");
+            warn!(receiver, opening = %line.opening, id, fault, "webhook delivery failed; retrying");
         }
     }
 }

@@ -129,7 +129,7 @@ impl Cohorts {
         let built = tokio::task::spawn_blocking(move || Cohort::new(&lists)).await;
         let cohort = Arc::new(built.map_err(Problem::internal)?);
         if cohort.roots() != roots {
-            tracing::warn!(%opening, "the cohort in the view is not the one that was published");
+            tracing::warn!(%opening, "the cohort in the view does not match the published cohort");
             return Err(Problem::unavailable("view-unavailable", "the cohort cannot be read now"));
         }
         self.keep(Entry { opening: opening.clone(), roots, cohort: Arc::clone(&cohort) });

@@ -47,9 +47,9 @@ fn close_one(path: &Path) -> io::Result<()> {
     let path_shown = path.display();
     match fs::set_permissions(path, Permissions::from_mode(mode & !OTHERS)) {
         Ok(()) => {
-            info!(path = %path_shown, "every account of this machine could read this; now only usher's can")
+            info!(path = %path_shown, "this path was world-readable; restricted it to usher's account")
         }
-        Err(fault) => warn!(path = %path_shown, %fault, "every account of this machine can read this"),
+        Err(fault) => warn!(path = %path_shown, %fault, "this path is world-readable"),
     }
     Ok(())
 }

@@ -94,7 +94,7 @@ fn watch<F, E>(
                 if fault != known {
                     match &fault {
                         Some(fault) => warn!("{fault}"),
-                        None => info!(part, "is well now"),
+                        None => info!(part, "component is healthy"),
                     }
                     known = fault;
                 }

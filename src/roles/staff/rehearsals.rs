@@ -112,7 +112,7 @@ async fn rehearse(
         })
     });
     let mut play = starting.await.map_err(Problem::internal)??;
-    info!(%by, visitors, seconds, "a rehearsal begins");
+    info!(%by, visitors, seconds, "starting a rehearsal");
     let (tell, mut told) = mpsc::channel(16);
     tokio::spawn(async move {
         let failed = |why: &str| json!({"failed": why}).to_string();
@@ -173,7 +173,7 @@ impl Play {
             // Where memory runs out, the system shall end these and not the sale.
             let marked = std::fs::write(format!("/proc/{}/oom_score_adj", group.as_raw_nonzero()), "1000");
             let lowered = setpriority_pgrp(Some(group), NICENESS);
-            debug!(?marked, ?lowered, "the rehearsal yields");
+            debug!(?marked, ?lowered, "lowering the rehearsal's priority");
         }
         Ok(play)
     }
@@ -201,7 +201,7 @@ impl Play {
 
     fn kill(&self) {
         if let Some(Err(error)) = self.group().map(|group| kill_process_group(group, Signal::KILL)) {
-            debug!(%error, "the rehearsal had ended");
+            debug!(%error, "the rehearsal had already exited");
         }
     }
 

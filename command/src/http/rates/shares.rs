@@ -67,8 +67,8 @@ impl Shares {
                 let (rate, left) = self.of_visitor(address);
                 if left.wait.is_some() {
                     self.refused.call_once(|| {
-                        warn!(%address, "more joins come from one address than people send, and are refused; if many \
-                            people share it, set `limits.joins_per_address_per_minute`");
+                        warn!(%address, "an address exceeded the join rate limit; if many people share it, set \
+                            `limits.joins_per_address_per_minute`");
                     });
                 }
                 rate.answer(left, request, next).await
@@ -88,8 +88,8 @@ impl Shares {
                     && is_more_than_one_sends(self.networks.take(&network(address)))
                 {
                     self.unnamed.call_once(|| {
-                        warn!(%address, "many joins come from this private address without a limit; if it is a proxy, \
-                            have it say for whom it asks, in `X-Forwarded-For`");
+                        warn!(%address, "many joins from a private address that has no rate limit; if it is a \
+                            proxy, configure it to send `X-Forwarded-For`");
                     });
                 }
                 next.run(request).await

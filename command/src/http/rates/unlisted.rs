@@ -24,8 +24,8 @@ impl Unlisted {
             is_first
         });
         if is_first {
-            warn!(%address, "many joins come through what may be a proxy, and share one limit; if it is yours, add it \
-                to `limits.trusted_proxies`");
+            warn!(%address, "many joins through a suspected proxy share one rate limit; if it is yours, add it to \
+                `limits.trusted_proxies`");
         }
     }
 

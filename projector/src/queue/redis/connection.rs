@@ -90,7 +90,7 @@ impl Connection {
         if self.0.server.is_old(&state.current.client) {
             match Current::new(self.0.server.get()) {
                 Ok(new) => (state.current, state.since) = (new, Instant::now()),
-                Err(fault) => warn!(%fault, "there is no new connection to Redis"),
+                Err(fault) => warn!(%fault, "failed to reconnect to Redis"),
             }
         }
         state.current.clone()
@@ -125,12 +125,12 @@ impl Connection {
         }
         match Current::new(self.0.server.get()) {
             Ok(new) => (state.current, state.since) = (new, Instant::now()),
-            Err(fault) => return warn!(%fault, "there is no new connection to Redis"),
+            Err(fault) => return warn!(%fault, "failed to reconnect to Redis"),
         }
         if state.said.is_none_or(|said| said.elapsed() >= SAID_EVERY) {
             state.said = Some(Instant::now());
             drop(state);
-            warn!(why, "a connection to Redis is left for a new one");
+            warn!(why, "replacing a Redis connection");
         }
     }
 }

@@ -40,7 +40,7 @@ pub async fn publish(queues: RedisQueues, announcer: Announcer) {
         let Ok(notice) = serde_json::to_string(&*changed) else { continue };
         let sent: Result<(), _> = queues.connection.clone().publish(&channel, notice).await;
         if let Err(fault) = sent {
-            tracing::debug!(%fault, "a notice was not sent");
+            tracing::debug!(%fault, "failed to publish a change notification");
         }
     }
 }
@@ -60,10 +60,10 @@ pub async fn listen(client: impl Into<Renewed<Client>>, prefix: String, announce
         let client = server.get();
         match listen_once(&client, &channel, &announcer, &mut is_away).await {
             Ok(Ended::Quiet) => continue,
-            Ok(Ended::Broken) => warn!("the notices of changes ended; listening again"),
+            Ok(Ended::Broken) => warn!("the change notification stream ended; resubscribing"),
             Err(fault) if is_refused(&fault) && server.after(&client).await => continue,
             Err(fault) if !is_away => {
-                warn!(%fault, "no notices of changes: Redis cannot be reached; retrying");
+                warn!(%fault, "no change notifications: Redis cannot be reached; retrying");
             }
             Err(_) => {}
         }
@@ -86,7 +86,7 @@ async fn listen_once(
     let silent = |_| Err(io::Error::from(io::ErrorKind::TimedOut).into());
     let mut subscription = timeout(SUBSCRIBED_WITHIN, subscribing).await.unwrap_or_else(silent)?;
     if std::mem::take(is_away) {
-        info!("listening to notices of changes again");
+        info!("resubscribed to change notifications");
     }
     let mut notices = subscription.on_message();
     loop {
