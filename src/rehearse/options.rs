@@ -11,7 +11,7 @@ use super::draft::Draft;
 /// repeat requests.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct Options {
-    /// URL of a running usher, e.g. http://127.0.0.1:8080. By default, a temporary instance is started, and its log
+    /// URL of a running usher, e.g. `http://127.0.0.1:8080`. By default, a temporary instance is started, and its log
     /// is deleted afterwards.
     #[arg(long, value_name = "URL", conflicts_with_all = ["commands", "queries"])]
     pub(crate) url: Option<String>,
