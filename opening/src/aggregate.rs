@@ -33,8 +33,13 @@ impl Aggregate for Opening {
         Ok(())
     }
 
+    /// # Panics
+    /// If the event does not apply. The trait cannot return an error, and deciding on without the
+    /// event could sell a seat twice. [`Opening::fold`] returns the error instead.
+    #[allow(clippy::panic, reason = "the trait has no other way to fail")]
     fn apply(&mut self, fact: Fact) {
-        // The framework cannot be told that an event does not fit.
-        drop(self.fold(&fact));
+        if let Err(error) = self.fold(&fact) {
+            panic!("cannot apply {}: {error}", fact.event.kind());
+        }
     }
 }

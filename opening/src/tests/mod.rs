@@ -6,6 +6,7 @@ mod best;
 mod claims;
 mod draw;
 mod facts;
+mod framework;
 mod holds;
 mod house;
 mod ids;
