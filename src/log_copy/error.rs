@@ -46,7 +46,7 @@ pub(crate) enum Error {
     #[error("the source has keys or webhooks, which would be lost: set postgres.url for the destination")]
     NeedsDatabase,
     #[error(
-        "the destination has a different {0}, so it belongs to another deployment: remove that key there, or use an empty directory or a new database"
+        "the destination has a different {0}, so it belongs to another deployment: remove that key there, or copy to a new file, directory or database"
     )]
     Conflict(String),
     #[error("{location}: {cause}")]

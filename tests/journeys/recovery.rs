@@ -1,5 +1,6 @@
 //! The documented backup and recovery procedures, extracted from the Markdown and executed.
 
+mod bad_record;
 #[path = "../../src/inventory.rs"]
 #[allow(dead_code, reason = "only the names are compared")]
 mod inventory;

@@ -21,7 +21,7 @@ pub(super) fn blocks<const N: usize>(page: &str, heading: &str) -> [String; N] {
     blocks.collect::<Vec<_>>().try_into().expect(heading)
 }
 
-pub(super) async fn until(what: &str, holds: impl AsyncFn() -> bool) {
+pub(super) async fn until(what: &str, mut holds: impl AsyncFnMut() -> bool) {
     let deadline = Instant::now() + Duration::from_secs(120);
     while !holds().await {
         assert!(Instant::now() < deadline, "timed out waiting for {what}");

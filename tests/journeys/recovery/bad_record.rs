@@ -1,0 +1,66 @@
+//! The documented way past a record that cannot be applied.
+
+use std::sync::Arc;
+
+use serde_json::json;
+use usher_log::kafka::{KafkaConfig, KafkaLog};
+use usher_log::{Log, ReportSink};
+use uuid::Uuid;
+
+use super::OPERATIONS;
+use super::site::{Site, blocks, until};
+use crate::crowd::{Doors, Visitor};
+use crate::room;
+use crate::servers::Place;
+
+/// Appends a hold of a seat that does not exist, and returns its offset.
+async fn append_bad_hold(place: &Place, visitor: &Visitor) -> u64 {
+    let config =
+        KafkaConfig { topic: place.topic.clone(), partitions: 1, ..KafkaConfig::new(&place.brokers) };
+    let kafka = KafkaLog::new(config).unwrap();
+    let offset = kafka.end(0).await.unwrap();
+    let mut record = kafka.read(0, offset - 1).next().await.unwrap().remove(0).record;
+    let at = record.event().unwrap().at();
+    let fields = json!({
+        "at": at, "hold": Uuid::new_v4(), "ticket": visitor.ticket, "showing": "evening", "seats": ["Z9"],
+        "expires_at": at, "leave_by": at,
+    });
+    record.key = Some(usher_events::ids::OpeningId::new("gala").unwrap());
+    record.value = format!(r#"{{"type":"SeatsHeld","v":1,{}"#, &fields.to_string()[1..]).into();
+    record.headers.n += 1;
+    record.headers.seq += 1;
+    kafka.append(0, vec![record], &(Arc::new(drop) as ReportSink));
+    until("the append", async || kafka.end(0).await.unwrap() > offset).await;
+    offset
+}
+
+#[tokio::test]
+async fn the_sale_goes_on_once_a_bad_record_is_passed_over_and_skipped() {
+    let _room = room::beside_others().await;
+    let (place, visitor) = (Place::new().await, Visitor::new());
+    let mut site = Site::over(&place);
+    site.run("export USHER_LOG__PARTITIONS=1; usher migrate");
+    let roles = site.roles().await;
+    roles.doors("gala").schedule(4, 4).await;
+    visitor.join(&roles.doors("gala")).await;
+    visitor.enter(&roles.doors("gala")).await;
+    roles.stop().await;
+    let offset = append_bad_hold(&place, &visitor).await;
+
+    let variables = format!("PROJECTION=booking PARTITION=0 OFFSET={offset} USER=ann");
+    let [pass_over] = blocks(OPERATIONS, "A record is inconsistent with earlier records");
+    let [inspect, resume, skip] = blocks(OPERATIONS, "A projection has stopped");
+    site.run(&format!("{variables}\n{pass_over}"));
+    let [command, _projector, query] =
+        ["command", "projector", "query"].map(|role| site.spawn(&format!("usher {role}")));
+    for remedy in [resume, skip] {
+        let is_stopped = |line: &str| line.contains("booking") && line.contains("Z9");
+        until("the projection to stop", async || site.run(&inspect).lines().any(is_stopped)).await;
+        site.run(&format!("{variables}\n{remedy}"));
+    }
+    command.ready().await;
+    query.ready().await;
+    let (doors, hold) = (Doors::new(vec![command.url()], query.url(), "gala"), Uuid::new_v4());
+    let path = format!("/holds/{hold}?after={}", visitor.hold(&doors, hold, &["S1"]).await.as_of());
+    until("the view", async || doors.query(&path, &visitor.secret).await.status == 200).await;
+}
