@@ -36,7 +36,7 @@ pub(crate) fn log_disabled(service: Service, config: &Config) {
         &[Command],
         config.receipt.keys.is_empty(),
         "receipt.keys",
-        "QR codes and receipts are disabled; `usher key receipt` generates a key",
+        "no QR codes or receipts are issued; `usher key receipt` generates a key",
     );
     report(
         &[Command],

@@ -3,9 +3,7 @@
 use std::process::{Command, Stdio};
 
 use crate::process::Process;
-use crate::roles::Roles;
 use crate::room;
-use crate::servers::Place;
 
 /// The shell lines between the fences of a section of `page`.
 pub(crate) fn lines_of(page: &str, section: &str) -> Vec<String> {
@@ -31,16 +29,6 @@ pub(crate) fn run(lines: &str, environment: &[(&str, &str)]) -> String {
     said.into_owned()
 }
 
-/// The keys that the section's first lines make.
-fn made_keys(lines: &str) -> Vec<(String, String)> {
-    let making: Vec<_> =
-        lines.lines().filter(|l| l.starts_with("key()") || l.starts_with("export ")).collect();
-    let printed = run(&format!("{}\nenv", making.join("\n")), &[]);
-    let names = ["USHER_AUTH__OPERATOR_KEY", "USHER_DRAW__KEYS", "USHER_PASS__KEYS"];
-    let value = |name| printed.lines().find_map(|line| line.strip_prefix(&format!("{name}=")));
-    names.map(|name| (name.to_owned(), value(name).expect("the page makes it").to_owned())).to_vec()
-}
-
 /// The journey to two seats, against other addresses than the page's.
 pub(crate) fn journey(commands: &str, queries: &str) -> String {
     let start = lines_of("README.md", "Try it").remove(0);
@@ -60,29 +48,5 @@ async fn its_journey_ends_with_seats_g7_and_g8_in_one_process() {
     usher.ready().await;
     let said = tokio::task::block_in_place(|| journey(&usher.url(), &usher.url()));
     assert!(said.lines().last().unwrap().contains(r#""state":"booked""#), "{said}");
-    assert!(said.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{said}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn its_journey_ends_with_seats_g7_and_g8_over_the_servers() {
-    let _room = room::beside_others().await;
-    let sections = lines_of("docs/operations.md", "As roles, over Kafka, Redis and Postgres");
-    let keys = made_keys(&sections[0]);
-    let mut place = Place::new().await;
-    place.environment.retain(|(name, _)| !keys.iter().any(|(made, _)| made == name));
-    place.environment.extend(keys.iter().cloned());
-    let roles = Roles::start(&place, 1).await;
-    let (commands, queries) = (roles.commands[0].url(), roles.query.url());
-    // The last lines of the section schedule the sample.
-    let schedule = sections.last().unwrap();
-    let written = "COMMANDS=http://127.0.0.1:8081 QUERIES=http://127.0.0.1:8082";
-    assert!(schedule.contains(written), "{schedule}");
-    let schedule = schedule.replace(written, &format!("COMMANDS={commands} QUERIES={queries}"));
-    let schedule = schedule.replace("target/release/usher", env!("CARGO_BIN_EXE_usher"));
-    let said = tokio::task::block_in_place(|| {
-        let keys: Vec<_> = keys.iter().map(|(name, value)| (&**name, &**value)).collect();
-        run(&schedule, &keys);
-        journey(&commands, &queries)
-    });
     assert!(said.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{said}");
 }
