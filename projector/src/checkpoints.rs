@@ -1,5 +1,7 @@
 //! Places, stops and acts of projections in Postgres.
 
+mod rebuild;
+
 use std::convert::identity;
 
 use sqlx::postgres::{PgConnection, PgPool, PgRow};
@@ -9,6 +11,7 @@ use usher_log::Partition;
 use usher_log::tenure::Cursor;
 use usher_reach::database::Database;
 
+pub(crate) use self::rebuild::is_in_partition;
 use crate::pool::in_time;
 pub use crate::pool::{database, pool, shares_sessions};
 use crate::progress::Ends;
@@ -47,7 +50,7 @@ pub(crate) struct Checkpoints {
     pub(crate) projection: &'static str,
 }
 
-fn checkpoint(row: &PgRow) -> Result<Checkpoint, sqlx::Error> {
+pub(crate) fn checkpoint(row: &PgRow) -> Result<Checkpoint, sqlx::Error> {
     let claim_offset: Option<i64> = row.try_get("claim_offset")?;
     let claim_at: Option<i64> = row.try_get("claim_at")?;
     let takeover = claim_offset.zip(claim_at);
@@ -89,7 +92,7 @@ impl Checkpoints {
         }
         let update = sqlx::query(
             "UPDATE places SET position = $4, tenure = $5, n = $6, open = $7, claim_offset = $8, claim_at = $9
-             WHERE projection = $1 AND partition = $2 AND position = $3",
+             WHERE projection = $1 AND partition = $2 AND position = $3 AND tenure = $10",
         );
         let to = &batch.to;
         let update = update
@@ -101,7 +104,8 @@ impl Checkpoints {
             .bind(signed(to.cursor.n))
             .bind(to.cursor.open)
             .bind(to.takeover.map(|takeover| signed(takeover.offset)))
-            .bind(to.takeover.map(|takeover| takeover.at.0));
+            .bind(to.takeover.map(|takeover| takeover.at.0))
+            .bind(signed(batch.follows.cursor.tenure));
         let moved = update.execute(&mut *transaction).await.map_err(away)?;
         if moved.rows_affected() == 1 { Ok(transaction) } else { Err(StoreError::Refused) }
     }

@@ -6,8 +6,9 @@ use std::collections::HashSet;
 use std::io;
 use std::time::Duration;
 
+use sqlx::pool::PoolConnection;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgPoolOptions};
-use sqlx::{Connection, Error, Row};
+use sqlx::{Connection, Error, Postgres, Row};
 use tokio::time::timeout;
 use usher_reach::database::{Database, options};
 use usher_reach::renewed::Renewed;
@@ -92,4 +93,29 @@ pub(crate) async fn in_time<T, E>(
     failed: impl FnOnce(Error) -> E,
 ) -> Result<T, E> {
     timeout(ANSWER_WITHIN, asked).await.unwrap_or_else(|_| Err(failed(silent(ANSWER_WITHIN))))
+}
+
+/// A connection for a transaction that may be cancelled halfway. It returns to
+/// the pool only after [`Self::release`], so it cannot take an open transaction there.
+pub(crate) struct Cancellable {
+    pub(crate) connection: PoolConnection<Postgres>,
+    released: bool,
+}
+
+impl Cancellable {
+    pub(crate) async fn acquire(pool: &Database) -> Result<Self, Error> {
+        Ok(Self { connection: pool.acquire().await?, released: false })
+    }
+
+    pub(crate) fn release(mut self) {
+        self.released = true;
+    }
+}
+
+impl Drop for Cancellable {
+    fn drop(&mut self) {
+        if !self.released {
+            self.connection.close_on_drop();
+        }
+    }
 }

@@ -1,5 +1,7 @@
 //! The loop that keeps one view of one partition up to date with the log.
 
+mod verify;
+
 use std::fmt::Display;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, MutexGuard, PoisonError};
@@ -80,6 +82,7 @@ impl Projections {
                 announcer: self.announcer.clone(),
                 stop: self.stop.clone(),
                 partition,
+                partitions: self.partitions,
                 standing,
                 troubled: Arc::clone(&troubled),
             };
@@ -129,6 +132,8 @@ struct Projection {
     announcer: Announcer,
     stop: CancellationToken,
     partition: Partition,
+    /// How many the log has.
+    partitions: u32,
     standing: Arc<Standing>,
     /// How many partitions of this projection cannot be updated.
     troubled: Arc<AtomicUsize>,
@@ -256,15 +261,24 @@ impl Projection {
     }
 
     async fn rounds(&self, outage: &mut Outage) -> Result<std::convert::Infallible, Ended> {
+        let mut rebuild_until =
+            self.stop.run_until_cancelled(self.verify()).await.ok_or(Ended::Stopped)??;
         let mut checkpoint = self.begin().await?;
         let mut ahead = Ahead::read(&self.log, self.partition, checkpoint);
         loop {
             if self.stop.is_cancelled() {
                 return Err(Ended::Stopped);
             }
+            if let Some(until) = rebuild_until
+                && self.finish_rebuild(checkpoint, until).await?
+            {
+                rebuild_until = None;
+            }
             self.standing.is_at(checkpoint.position);
             self.step(&mut ahead, &mut checkpoint).await?;
-            self.standing.goes_on();
+            if rebuild_until.is_none() {
+                self.standing.goes_on();
+            }
             if outage.over() {
                 let (projection, partition, position) =
                     (self.store.projection(), self.partition, checkpoint.position);
@@ -331,6 +345,7 @@ impl Projection {
 
     async fn apply(&self, step: Step, checkpoint: &mut Checkpoint) -> Result<(), Ended> {
         let Step { records, judged: Judged { batch, voids, mut poison, newer } } = step;
+        self.verify_continuity(*checkpoint, &voids).await?;
         self.count_voids(&voids);
         if batch.to.position > checkpoint.position {
             match self.store.apply(&batch).await {

@@ -12,6 +12,7 @@ use usher_log::record::Offset;
 use usher_log::tenure::Cursor;
 
 use crate::progress::Ends;
+use crate::repair::Repair;
 
 /// How many acts [`Store::acts`] lists at most.
 pub const ACTS_LISTED: usize = 100;
@@ -197,6 +198,11 @@ pub trait Store: Send + Sync + 'static {
     /// to before that part first.
     async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
         self.checkpoint(partition).await
+    }
+
+    /// What to do if the stored checkpoint belongs to another log.
+    fn repair(&self) -> Repair<'_> {
+        Repair::NotNeeded
     }
 
     /// How far `partition` is, to notice that the store went back. Cheap.

@@ -10,6 +10,7 @@ use usher_log::Partition;
 use crate::checkpoints::{Checkpoints, away};
 use crate::pool::{in_time, silent};
 use crate::progress::Ends;
+use crate::repair::Repair;
 use crate::store::{Act, Batch, Checkpoint, Skip, Stop, Store, StoreError};
 
 /// Why rows could not be written.
@@ -40,6 +41,11 @@ pub(crate) trait Tables: Send + Sync + 'static {
 
     /// Writes what `batch` says; the transaction is the caller's.
     async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault>;
+
+    /// See [`Store::repair`].
+    fn repaired_by(&self) -> Repair<'_> {
+        Repair::Rebuild(self.checkpoints())
+    }
 
     /// Notes how far the log is, for views that say so.
     async fn note_ends(&self, _: &Ends) -> Result<(), StoreError> {
@@ -94,6 +100,10 @@ impl<T: Tables> Store for T {
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
         self.checkpoints().get(partition).await.map_err(away)
+    }
+
+    fn repair(&self) -> Repair<'_> {
+        self.repaired_by()
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {

@@ -33,6 +33,17 @@ pub(crate) enum Views {
     Both,
 }
 
+impl Views {
+    /// The names of their projections.
+    pub(crate) fn projections(self) -> &'static [&'static str] {
+        match self {
+            Self::Queue => &["queue"],
+            Self::Booking => &["booking"],
+            Self::Both => &["queue", "booking"],
+        }
+    }
+}
+
 impl After {
     /// What an answer must be true of.
     pub(crate) fn new(after: Option<AsOf>) -> Self {
@@ -116,6 +127,7 @@ impl QueryState {
     {
         let deadline = Instant::now() + self.config.after_timeout;
         loop {
+            self.rebuilds.check(partition, &["booking", "history"])?;
             let found = read().await.map_err(away)?;
             if found.position >= at_least {
                 return Ok(found);

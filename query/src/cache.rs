@@ -139,6 +139,11 @@ impl<K: Hash + Eq + Clone, V> Cache<K, V> {
         slots.get(opening).into_iter().flat_map(HashMap::values).for_each(|slot| slot.changed());
     }
 
+    /// Drops everything of some openings, so that no later read builds on it.
+    pub(crate) fn forget(&self, is_stale: impl Fn(&OpeningId) -> bool) {
+        self.slots.write().unwrap_or_else(PoisonError::into_inner).retain(|opening, _| !is_stale(opening));
+    }
+
     /// The answer at `key`; see [`Slot::get`].
     pub(crate) async fn get<E, F>(
         &self,

@@ -145,6 +145,7 @@ fn being_filled(position: Offset, had: Offset) -> Problem {
 impl Parts {
     /// Refuses an answer from views of `partition` that are being filled.
     pub(crate) async fn filled(&self, partition: Partition, views: Views) -> Result<(), Problem> {
+        self.rebuilds.check(partition, views.projections())?;
         let Err(_) = self.filling.check(partition, views) else { return Ok(()) };
         let Some(slot) = self.filling.slot(partition) else { return Ok(()) };
         let _one_for_all = slot.looking.lock().await;

@@ -21,6 +21,7 @@ mod openings;
 mod pace;
 mod policy;
 mod positions;
+mod rebuilds;
 mod report;
 mod sales;
 mod seat;

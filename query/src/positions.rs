@@ -23,6 +23,13 @@ impl Positions {
         Self((0..partitions).map(|_| Mutex::new(None)).collect())
     }
 
+    /// Drops the cached position of a view that went back.
+    pub(crate) async fn forget(&self, partition: Partition) {
+        if let Some(known) = self.0.get(partition as usize) {
+            *known.lock().await = None;
+        }
+    }
+
     /// How far `partition` is: what is known, if it is `at_least` so far or
     /// was looked up after `since`; else as `read` tells.
     pub(crate) async fn reached<E, F>(

@@ -29,6 +29,7 @@ use crate::halls::Notes;
 use crate::left::Reserved;
 use crate::listing::Lists;
 use crate::positions::Positions;
+use crate::rebuilds::Rebuilds;
 use crate::sales::Sales;
 use crate::seats::Shown;
 use crate::status::{Line, Status};
@@ -82,6 +83,7 @@ pub struct Parts {
     pub(crate) config: QueryConfig,
     pub(crate) waiters: Arc<Semaphore>,
     pub(crate) filling: Filling,
+    pub(crate) rebuilds: Rebuilds,
     pub(crate) queue_positions: Positions,
     pub(crate) booking_positions: Positions,
     pub(crate) lines: Cache<(), Line>,
@@ -127,6 +129,7 @@ impl QueryState {
             config,
             waiters: Arc::new(Semaphore::new(config.after_waiters)),
             filling: Filling::new(config.partitions),
+            rebuilds: Rebuilds::new(config.partitions),
             queue_positions: Positions::new(config.partitions),
             booking_positions: Positions::new(config.partitions),
             lines: Cache::default(),

@@ -35,13 +35,17 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let listening = tokio::spawn(redis::listen(client, config.redis.prefix.clone(), announcer.clone()));
     let checking = check_partitions(queues.clone(), config.log.partitions);
     let staff = Staff::over(Some(pool.clone()), "query", keys.clone(), &config)?;
+    let histories = PostgresHistory::new(pool.clone());
     let readers = Readers {
         queues: Arc::new(queues.clone()),
-        bookings: Arc::new(bookings),
-        histories: Arc::new(PostgresHistory::new(pool.clone())),
-        progress: Arc::new(Kept { queues, pool }),
+        bookings: Arc::new(bookings.clone()),
+        histories: Arc::new(histories.clone()),
+        progress: Arc::new(Kept { queues: queues.clone(), pool }),
     };
     let state = QueryState::new(readers, announcer, keys, parts::query_config(&config), stop.clone());
+    state.watch_rebuilds(queues, readiness.clone());
+    state.watch_rebuilds(bookings, readiness.clone());
+    state.watch_rebuilds(histories, readiness.clone());
     let (routes, mut openapi) = usher_query::router(state);
     // Behind a proxy that tells commands from queries by their method, the page
     // about the interface comes from here.

@@ -29,6 +29,7 @@ mod readme;
 mod recovery;
 mod rehearsal;
 mod released;
+mod restored_views;
 mod roles;
 mod rolling;
 mod room;

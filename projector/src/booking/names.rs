@@ -66,6 +66,11 @@ impl SeatNames {
         Self { bookings, partitions, kept: Mutex::default() }
     }
 
+    /// Drops the cached halls: in another log a plan's name may mean another hall.
+    pub async fn forget(&self) {
+        *self.kept.lock().await = Kept::default();
+    }
+
     /// What `seats` of a showing are called, in this order; none as long as the
     /// views do not know the showing.
     ///

@@ -16,6 +16,7 @@ mod large;
 mod lobby;
 mod notices;
 mod read;
+mod rebuild;
 mod small;
 #[cfg(test)]
 mod tests;
@@ -37,6 +38,7 @@ use usher_reach::renewed::Renewed;
 use usher_reach::trust;
 
 use crate::progress::Ends;
+use crate::repair::Repair;
 use crate::store::{Act, Batch, Checkpoint, Located, Skip, Stop, Store, StoreError, ViewError};
 
 use connection::Connection;
@@ -63,6 +65,7 @@ struct Scripts {
     status: Script,
     halls: Script,
     current: Script,
+    rebuild: Script,
 }
 
 /// The keys of one opening.
@@ -87,6 +90,24 @@ struct Keys {
     halls: String,
     cohort: String,
     order: String,
+}
+
+impl Keys {
+    /// The keys that grow with the number of visitors.
+    fn per_visitor(&self) -> [&str; 9] {
+        let Self {
+            tickets, absent, lobby, lobby_states, numbers, moved_from, moved_to, cohort, order, ..
+        } = self;
+        [tickets, absent, lobby, lobby_states, numbers, moved_from, moved_to, cohort, order]
+    }
+
+    /// All keys, the status first.
+    fn all(&self) -> Vec<&str> {
+        [&*self.status, &self.inflow, &self.outflow, &self.halls]
+            .into_iter()
+            .chain(self.per_visitor())
+            .collect()
+    }
 }
 
 /// Queue views in Redis. Cheap to clone.
@@ -187,6 +208,7 @@ impl RedisQueues {
             status: Script::new(include_str!("redis/status.lua")),
             halls: Script::new(include_str!("redis/halls.lua")),
             current: Script::new(concat!(include_str!("redis/parts.lua"), include_str!("redis/current.lua"))),
+            rebuild: Script::new(include_str!("redis/rebuild.lua")),
         };
         Ok(Self {
             connection,
@@ -309,6 +331,10 @@ impl Store for RedisQueues {
 
     async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
         self.recover_checkpoint(partition).await
+    }
+
+    fn repair(&self) -> Repair<'_> {
+        Repair::Rebuild(self)
     }
 
     async fn position(&self, partition: Partition) -> Result<Offset, StoreError> {

@@ -22,6 +22,7 @@ use super::PROJECTION;
 use super::message::{Addressed, Message, Order, addressed};
 use super::outbox::{Failure, Line, LineState, Outbox, OutboxError};
 use super::receiver::Receiver;
+use crate::repair::Repair;
 use crate::stops::Stops;
 use crate::store::{Act, Batch, Checkpoint, Located, Skip, Stop, Store, StoreError};
 
@@ -236,10 +237,11 @@ impl EmbeddedOutbox {
             let key = (line.receiver.clone(), line.opening.clone());
             let leased =
                 |state: &State| state.lines.get(&key).and_then(|known| known.lease) == Some(line.lease);
+            // Checked inside the transaction, because a rewind ends leases.
+            let transaction = own.database.begin_write().map_err(away)?;
             if !leased(&own.state()) {
                 return Err(OutboxError::Lost);
             }
-            let transaction = own.database.begin_write().map_err(away)?;
             change(&transaction)?;
             transaction.commit().map_err(away)?;
             if let Some(known) = own.state().lines.get_mut(&key) {
@@ -313,6 +315,10 @@ impl Store for EmbeddedOutbox {
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
         self.blocking(move |own| own.place_of(partition)).await.map_err(stored)
+    }
+
+    fn repair(&self) -> Repair<'_> {
+        Repair::Rewind(self)
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {

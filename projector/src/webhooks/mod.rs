@@ -12,6 +12,7 @@ mod embedded;
 mod kind;
 mod message;
 mod naming;
+mod orphans;
 mod outbox;
 mod postgres;
 mod receiver;

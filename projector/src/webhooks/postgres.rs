@@ -22,6 +22,7 @@ use super::message::{Message, Order, addressed};
 use super::outbox::{Failure, Line, LineState, Outbox, OutboxError};
 use super::receiver::Receiver;
 use crate::checkpoints::{Checkpoints, signed, unsigned};
+use crate::repair::Repair;
 use crate::store::{Batch, Located};
 use crate::tables::{Fault, Tables};
 
@@ -165,6 +166,10 @@ impl Tables for PostgresOutbox {
         &self.checkpoints
     }
 
+    fn repaired_by(&self) -> Repair<'_> {
+        Repair::Rewind(self)
+    }
+
     async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
         let known = self.known.read().unwrap_or_else(PoisonError::into_inner).clone();
         let is_known = |receiver: &str, located: &Located| {
@@ -210,8 +215,8 @@ impl Tables for PostgresOutbox {
                    GROUP BY receiver, opening) AS told
              WHERE lines.receiver = told.receiver AND lines.opening = told.opening",
         );
-        written.bind(&receivers).bind(&openings).bind(&offsets).execute(connection).await?;
-        Ok(())
+        written.bind(&receivers).bind(&openings).bind(&offsets).execute(&mut *connection).await?;
+        Ok(moving::save_checkpoint(connection, batch.partition).await?)
     }
 }
 

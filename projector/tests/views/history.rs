@@ -36,6 +36,14 @@ pub(crate) fn records(facts: &[Fact]) -> Vec<StoredRecord> {
     pen.records
 }
 
+/// A log that was restored up to `backup` and then continued by new writers with `facts`.
+pub(crate) fn continued(backup: &[StoredRecord], since: Timestamp, facts: &[Fact]) -> Vec<StoredRecord> {
+    let mut pen = Pen { records: backup.to_vec(), stamp: None, tenures: 1 << 40 };
+    pen.take_over(since);
+    facts.iter().for_each(|fact| pen.write(fact));
+    pen.records
+}
+
 #[derive(Default)]
 struct Pen {
     records: Vec<StoredRecord>,

@@ -29,6 +29,8 @@ mod progress;
 mod queue_events;
 mod recomputed;
 mod rested;
+mod restored;
+mod restored_outbox;
 mod resumed;
 mod same_answers;
 mod seat_counts;

@@ -14,6 +14,7 @@ use usher_log::Partition;
 
 use super::hub::Topic;
 use super::stream::{First, Said, SeatsAt, Stream};
+use crate::after::Views;
 use crate::cache::Wanted;
 use crate::seats::{Shown, changes_since, no_changes};
 use crate::state::{Parts, QueryState, missing};
@@ -93,7 +94,9 @@ impl QueryState {
 impl Teller {
     /// Tells what changes until nobody listens any more.
     pub(super) async fn run(self, parts: Weak<Parts>) {
-        let Some(stop) = parts.upgrade().map(|parts| parts.updates.stop.clone()) else { return };
+        let begun =
+            parts.upgrade().map(|parts| (parts.updates.stop.clone(), parts.rebuilds.epoch(self.partition)));
+        let Some((stop, mut epoch)) = begun else { return };
         let (mut status, mut seats) = (Due::after(STATUS_EVERY), Due::after(SETTLE));
         let mut look_at = Instant::now() + LOOK_EVERY;
         loop {
@@ -111,6 +114,9 @@ impl Teller {
                 (status.is, seats.is) = (true, true);
                 look_at = Instant::now() + LOOK_EVERY;
             }
+            if !self.follow_rebuild(&state, &mut epoch).await {
+                (status.is, seats.is) = (false, false);
+            }
             if seats.now() {
                 self.tell_seats(&state).await;
                 seats = Due::after(SETTLE);
@@ -123,6 +129,21 @@ impl Teller {
                 return;
             }
         }
+    }
+
+    /// Resets the streams after a rebuild. Returns whether the views may be read.
+    async fn follow_rebuild(&self, state: &QueryState, epoch: &mut u64) -> bool {
+        if state.rebuilds.check(self.partition, Views::Both.projections()).is_err() {
+            return false;
+        }
+        let current = state.rebuilds.epoch(self.partition);
+        if current != *epoch && state.filled(self.partition, Views::Both).await.is_ok() {
+            *epoch = current;
+            for (topic, stream) in state.updates.streams(&self.opening) {
+                self.begin_again(state, &topic, &stream).await;
+            }
+        }
+        true
     }
 
     /// Tells the status where it says something else; whether it did. A view

@@ -11,7 +11,7 @@ use crate::progress::{End, Ends, Progress};
 use crate::store::{ACTS_LISTED, Act, Batch, Checkpoint, Skip, Stop, StoreError, ViewError};
 
 /// How many openings are asked about at once.
-const CHUNK: usize = 1_000;
+pub(super) const CHUNK: usize = 1_000;
 
 /// A checkpoint as it is stored; the first when there is none.
 pub(super) fn parsed(text: Option<&str>) -> RedisResult<Checkpoint> {

@@ -1,13 +1,21 @@
-//! The outbox in one file as a whole: read beside its process, and made anew.
+//! The outbox in one file as a whole: read beside its process, restored and rewound.
 
 use std::path::Path;
 
-use redb::{ReadTransaction, ReadableDatabase, ReadableTable};
+use async_trait::async_trait;
+use redb::{ReadTransaction, ReadableDatabase, ReadableTable, WriteTransaction};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
+use usher_log::Partition;
+use usher_log::partition::partition_of;
 
-use super::{EmbeddedOutbox, Kept, MESSAGES, PLACES, RECEIVERS, away, from_json, key, shared, to_json};
+use super::{
+    EmbeddedOutbox, Kept, MESSAGES, PLACES, RECEIVERS, away, from_json, key, shared, stored, to_json,
+};
+use crate::repair::Rewind;
+use crate::store::{Checkpoint, Store, StoreError};
 use crate::webhooks::contents::{Contents, Undelivered};
+use crate::webhooks::orphans;
 use crate::webhooks::outbox::OutboxError;
 
 impl EmbeddedOutbox {
@@ -24,12 +32,14 @@ impl EmbeddedOutbox {
         all(&database.begin_read().map_err(away)?)
     }
 
-    /// Makes an outbox in `file` that has `contents`, in place of what is there.
+    /// Makes an outbox in `file` that has `contents`. Messages that are there
+    /// already and newer than `contents` stay.
     ///
     /// # Errors
     /// The file cannot be written, or a process has it open.
     pub fn restore(file: &Path, contents: &Contents) -> Result<(), OutboxError> {
-        let database = shared().create(file).map_err(away)?;
+        let database = Self::open(file, std::sync::Arc::default())?.database;
+        let contents = orphans::restored(all(&database.begin_read().map_err(away)?)?, contents);
         let transaction = database.begin_write().map_err(away)?;
         transaction.delete_table(PLACES).map_err(away)?;
         transaction.delete_table(RECEIVERS).map_err(away)?;
@@ -43,14 +53,71 @@ impl EmbeddedOutbox {
             for (receiver, since) in &contents.receivers {
                 receivers.insert(receiver.as_str(), since.0).map_err(away)?;
             }
-            let mut messages = transaction.open_table(MESSAGES).map_err(away)?;
-            for Undelivered { receiver, opening, message, dead } in &contents.messages {
-                let kept = to_json(&Kept { message: message.clone(), dead: *dead })?;
-                messages.insert(key(receiver, opening, message.order), kept.as_slice()).map_err(away)?;
-            }
         }
+        insert_messages(&transaction, &contents.messages)?;
         transaction.commit().map_err(away)
     }
+
+    fn rewind_blocking(
+        &self,
+        partition: Partition,
+        partitions: u32,
+        stale: Checkpoint,
+        to: Checkpoint,
+    ) -> Result<(), OutboxError> {
+        let transaction = self.database.begin_write().map_err(away)?;
+        if self.place_of(partition)? != stale {
+            return Err(OutboxError::Lost);
+        }
+        let is_affected = |opening: &OpeningId| partition_of(opening, partitions) == partition;
+        let mut messages = all(&self.database.begin_read().map_err(away)?)?.messages;
+        messages.retain(|undelivered| is_affected(&undelivered.opening));
+        {
+            let mut table = transaction.open_table(MESSAGES).map_err(away)?;
+            for Undelivered { receiver, opening, message, .. } in &messages {
+                table.remove(key(receiver, opening, message.order)).map_err(away)?;
+            }
+            let mut checkpoints = transaction.open_table(PLACES).map_err(away)?;
+            checkpoints.insert(partition, to_json(&to)?.as_slice()).map_err(away)?;
+        }
+        insert_messages(&transaction, &orphans::rewound(messages, to.position))?;
+        // Leases end with the commit: a delivery under way would acknowledge its
+        // message by an offset that is reused.
+        let mut state = self.state();
+        transaction.commit().map_err(away)?;
+        for (_, line) in state.lines.iter_mut().filter(|((_, opening), _)| is_affected(opening)) {
+            line.lease = None;
+        }
+        state.read.remove(&partition);
+        state.stops.remove(&partition);
+        Ok(())
+    }
+}
+
+#[async_trait]
+impl Rewind for EmbeddedOutbox {
+    async fn reinstate(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
+        self.checkpoint(partition).await
+    }
+
+    async fn rewind(
+        &self,
+        partition: Partition,
+        partitions: u32,
+        stale: Checkpoint,
+        to: Checkpoint,
+    ) -> Result<(), StoreError> {
+        self.blocking(move |own| own.rewind_blocking(partition, partitions, stale, to)).await.map_err(stored)
+    }
+}
+
+fn insert_messages(transaction: &WriteTransaction, messages: &[Undelivered]) -> Result<(), OutboxError> {
+    let mut table = transaction.open_table(MESSAGES).map_err(away)?;
+    for Undelivered { receiver, opening, message, dead } in messages {
+        let kept = to_json(&Kept { message: message.clone(), dead: *dead })?;
+        table.insert(key(receiver, opening, message.order), kept.as_slice()).map_err(away)?;
+    }
+    Ok(())
 }
 
 fn all(transaction: &ReadTransaction) -> Result<Contents, OutboxError> {

@@ -1,7 +1,8 @@
-//! The outbox in Postgres as a whole: read, and made anew.
+//! The outbox in Postgres as a whole: read, restored and rewound.
 
-use sqlx::Row;
+use async_trait::async_trait;
 use sqlx::postgres::PgRow;
+use sqlx::{PgConnection, QueryBuilder, Row};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
@@ -9,11 +10,16 @@ use usher_log::partition::partition_of;
 use usher_reach::database::Database;
 
 use super::{PostgresOutbox, away, message, name, named};
-use crate::checkpoints::{Checkpoints, signed};
-use crate::store::Batch;
-use crate::webhooks::PROJECTION;
+use crate::checkpoints::{self, Checkpoints, is_in_partition, signed};
+use crate::pool::{Cancellable, in_time};
+use crate::repair::Rewind;
+use crate::store::{Batch, Checkpoint, StoreError};
 use crate::webhooks::contents::{Contents, Undelivered};
 use crate::webhooks::outbox::OutboxError;
+use crate::webhooks::{PROJECTION, orphans};
+
+/// Messages per statement.
+const INSERT_ROWS: usize = 1_000;
 
 fn undelivered(row: &PgRow) -> Result<Undelivered, sqlx::Error> {
     Ok(Undelivered {
@@ -57,7 +63,8 @@ impl PostgresOutbox {
         Ok(contents)
     }
 
-    /// Makes the outbox in the database of `pool` one that has `contents`.
+    /// Makes the outbox in the database of `pool` one that has `contents`. Messages
+    /// that are there already and newer than `contents` stay.
     ///
     /// `openings` are those whose records were copied, with their partitions: of
     /// what was told of them before, nobody is told again, also if the views and
@@ -71,53 +78,150 @@ impl PostgresOutbox {
         openings: &[(OpeningId, Partition)],
     ) -> Result<(), OutboxError> {
         let mut transaction = pool.begin().await.map_err(away)?;
-        let clear = "TRUNCATE usher_webhooks.messages, usher_webhooks.receivers";
-        sqlx::query(clear).execute(&mut *transaction).await.map_err(away)?;
+        let existing = take_all(&mut transaction).await.map_err(away)?;
+        let contents = orphans::restored(existing, contents);
+        let names: Vec<&str> = openings.iter().map(|(opening, _)| opening.as_str()).collect();
+        let told = |partition| contents.checkpoints.get(partition).map_or(0, |told| told.position);
+        let written: Vec<i64> = openings.iter().map(|(_, partition)| signed(told(partition)) - 1).collect();
         for (receiver, since) in &contents.receivers {
             let insert = sqlx::query("INSERT INTO usher_webhooks.receivers (name, since) VALUES ($1, $2)");
             insert.bind(receiver).bind(since.0).execute(&mut *transaction).await.map_err(away)?;
-            let told = |partition| contents.checkpoints.get(partition).map_or(0, |told| told.position);
-            let names: Vec<&str> = openings.iter().map(|(opening, _)| opening.as_str()).collect();
-            let written: Vec<i64> =
-                openings.iter().map(|(_, partition)| signed(told(partition)) - 1).collect();
             let insert = sqlx::query(
                 "INSERT INTO usher_webhooks.lines (receiver, opening, written_to)
-                 SELECT $1, * FROM UNNEST($2::text[], $3::bigint[])
-                 ON CONFLICT (receiver, opening) DO UPDATE
-                 SET written_to = greatest(lines.written_to, excluded.written_to)",
+                 SELECT $1, * FROM UNNEST($2::text[], $3::bigint[])",
             );
             let insert = insert.bind(receiver).bind(&names[..]).bind(&written[..]);
             insert.execute(&mut *transaction).await.map_err(away)?;
         }
-        for (partition, checkpoint) in &contents.checkpoints {
-            let follows = checkpoints_in(pool).get(*partition).await.map_err(away)?;
-            let step = Batch { partition: *partition, follows, to: *checkpoint, events: Vec::new() };
+        for (&partition, &to) in &contents.checkpoints {
+            let step = Batch { partition, follows: Checkpoint::default(), to, events: Vec::new() };
             let moved = checkpoints_in(pool).begin(&mut transaction, &step).await;
             let moved = moved.map_err(|error| OutboxError::Unavailable(error.to_string()))?;
             moved.commit().await.map_err(away)?;
+            checkpoints_in(pool).delete_stop(&mut transaction, partition).await.map_err(away)?;
+            save_checkpoint(&mut transaction, partition).await.map_err(away)?;
         }
-        for Undelivered { receiver, opening, message, dead } in &contents.messages {
-            let insert = sqlx::query(
-                "INSERT INTO usher_webhooks.messages
-                     (receiver, opening, at_offset, part, id, kind, body, since, attempts, refusals, fault, died_at)
-                 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, CASE WHEN $12 THEN now() END)",
-            );
-            let kind = name(&message.kind).map_err(|error| OutboxError::Unavailable(error.to_string()))?;
-            let insert = insert
-                .bind(receiver)
-                .bind(opening.as_str())
-                .bind(signed(message.order.offset))
-                .bind(message.order.part.cast_signed())
-                .bind(&message.id)
-                .bind(kind)
-                .bind(&message.body)
-                .bind(message.since.0)
-                .bind(message.attempts.cast_signed())
-                .bind(message.refusals.cast_signed())
-                .bind(&message.fault)
-                .bind(dead);
-            insert.execute(&mut *transaction).await.map_err(away)?;
-        }
+        insert_messages(&mut transaction, &contents.messages).await.map_err(away)?;
         transaction.commit().await.map_err(away)
     }
+}
+
+#[async_trait]
+impl Rewind for PostgresOutbox {
+    async fn reinstate(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
+        let insert = sqlx::query(
+            "INSERT INTO places SELECT * FROM usher_webhooks.checkpoints WHERE partition = $1 ON CONFLICT DO NOTHING",
+        );
+        let inserted = insert.bind(partition.cast_signed()).execute(&self.checkpoints.pool);
+        in_time(inserted, std::convert::identity).await.map_err(checkpoints::away)?;
+        self.checkpoints.get(partition).await.map_err(checkpoints::away)
+    }
+
+    async fn rewind(
+        &self,
+        partition: Partition,
+        partitions: u32,
+        stale: Checkpoint,
+        to: Checkpoint,
+    ) -> Result<(), StoreError> {
+        let away = checkpoints::away;
+        let mut held = Cancellable::acquire(&self.checkpoints.pool).await.map_err(away)?;
+        let rewinding = async {
+            let step = Batch { partition, follows: stale, to, events: Vec::new() };
+            let mut transaction = self.checkpoints.begin(&mut held.connection, &step).await?;
+            rewind_messages(&mut transaction, &step, partitions).await.map_err(away)?;
+            self.checkpoints.delete_stop(&mut transaction, partition).await.map_err(away)?;
+            save_checkpoint(&mut transaction, partition).await.map_err(away)?;
+            transaction.commit().await.map_err(away)
+        };
+        in_time(rewinding, away).await?;
+        held.release();
+        Ok(())
+    }
+}
+
+/// Copies the checkpoint into the outbox's own schema, which survives when the views are dropped.
+pub(super) async fn save_checkpoint(
+    connection: &mut PgConnection,
+    partition: Partition,
+) -> Result<(), sqlx::Error> {
+    let upsert = sqlx::query(
+        "INSERT INTO usher_webhooks.checkpoints SELECT * FROM places WHERE projection = $1 AND partition = $2
+         ON CONFLICT (projection, partition) DO UPDATE
+         SET position = excluded.position, tenure = excluded.tenure, n = excluded.n, open = excluded.open,
+             claim_offset = excluded.claim_offset, claim_at = excluded.claim_at",
+    );
+    upsert.bind(PROJECTION).bind(partition.cast_signed()).execute(connection).await.map(drop)
+}
+
+/// Frees the offsets from `step.to` on for new events.
+async fn rewind_messages(
+    connection: &mut PgConnection,
+    step: &Batch,
+    partitions: u32,
+) -> Result<(), sqlx::Error> {
+    let openings = sqlx::query_scalar("SELECT DISTINCT opening FROM usher_webhooks.lines");
+    let mut openings: Vec<String> = openings.fetch_all(&mut *connection).await?;
+    openings.retain(|opening| is_in_partition(opening, step.partition, partitions));
+    // Leases end: a delivery under way would acknowledge its message by an offset that is reused.
+    let update = sqlx::query(
+        "UPDATE usher_webhooks.lines SET written_to = $2 - 1, lease = NULL, leased_until = NULL
+         WHERE opening = ANY($1)",
+    );
+    update.bind(&openings).bind(signed(step.to.position)).execute(&mut *connection).await?;
+    let take = sqlx::query(
+        "DELETE FROM usher_webhooks.messages WHERE opening = ANY($1) RETURNING *, died_at IS NOT NULL AS is_dead",
+    );
+    let rows = take.bind(&openings).fetch_all(&mut *connection).await?;
+    let messages = rows.iter().map(undelivered).collect::<Result<_, _>>()?;
+    insert_messages(connection, &orphans::rewound(messages, step.to.position)).await
+}
+
+/// Empties the outbox and returns what it had. Locks rows in the same order as a projection step.
+async fn take_all(connection: &mut PgConnection) -> Result<Contents, sqlx::Error> {
+    let mut contents = Contents::default();
+    for take in [
+        "DELETE FROM places WHERE projection = $1 RETURNING *",
+        "DELETE FROM usher_webhooks.checkpoints WHERE projection = $1 RETURNING *",
+    ] {
+        for row in sqlx::query(take).bind(PROJECTION).fetch_all(&mut *connection).await? {
+            let partition = row.try_get::<i32, _>("partition")?.cast_unsigned();
+            contents.checkpoints.entry(partition).or_insert(checkpoints::checkpoint(&row)?);
+        }
+    }
+    sqlx::query("DELETE FROM usher_webhooks.lines").execute(&mut *connection).await?;
+    let take = sqlx::query_as("DELETE FROM usher_webhooks.receivers RETURNING name, since");
+    let receivers = take.fetch_all(&mut *connection).await?;
+    contents.receivers = receivers.into_iter().map(|(name, since)| (name, Timestamp(since))).collect();
+    let take = sqlx::query("DELETE FROM usher_webhooks.messages RETURNING *, died_at IS NOT NULL AS is_dead");
+    contents.messages =
+        take.fetch_all(connection).await?.iter().map(undelivered).collect::<Result<_, _>>()?;
+    Ok(contents)
+}
+
+async fn insert_messages(connection: &mut PgConnection, messages: &[Undelivered]) -> Result<(), sqlx::Error> {
+    for chunk in messages.chunks(INSERT_ROWS) {
+        let kinds = chunk.iter().map(|undelivered| name(&undelivered.message.kind));
+        let kinds: Vec<_> =
+            kinds.collect::<Result<_, _>>().map_err(|error| sqlx::Error::Encode(error.into()))?;
+        let mut insert = QueryBuilder::new(
+            "WITH inserted AS (INSERT INTO usher_webhooks.messages
+                 (receiver, opening, at_offset, part, id, kind, body, since, attempts, refusals, fault, died_at) ",
+        );
+        insert.push_values(chunk.iter().zip(kinds), |mut row, (undelivered, kind)| {
+            let Undelivered { receiver, opening, message, dead } = undelivered;
+            row.push_bind(receiver).push_bind(opening.as_str());
+            row.push_bind(signed(message.order.offset)).push_bind(message.order.part.cast_signed());
+            row.push_bind(&message.id).push_bind(kind).push_bind(&message.body).push_bind(message.since.0);
+            row.push_bind(message.attempts.cast_signed()).push_bind(message.refusals.cast_signed());
+            row.push_bind(&message.fault).push(if *dead { "now()" } else { "NULL" });
+        });
+        // A message without its line would never be sent.
+        insert.push(
+            " RETURNING receiver, opening)
+             INSERT INTO usher_webhooks.lines (receiver, opening) SELECT * FROM inserted ON CONFLICT DO NOTHING",
+        );
+        insert.build().persistent(false).execute(&mut *connection).await?;
+    }
+    Ok(())
 }

@@ -1,0 +1,182 @@
+//! Clearing one partition of a view in Postgres, in one transaction with its checkpoint.
+
+use std::convert::identity;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use sqlx::{AssertSqlSafe, PgConnection};
+use usher_events::ids::OpeningId;
+use usher_log::Partition;
+use usher_log::partition::partition_of;
+use uuid::Uuid;
+
+use super::{Checkpoints, away, number, signed};
+use crate::pool::{Cancellable, in_time, silent};
+use crate::repair::{Generation, Rebuild};
+use crate::store::{Batch, Checkpoint, StoreError};
+
+/// Deleting years of history takes longer than an ordinary statement may.
+const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
+/// The same for a view without a checkpoint, which normally has no rows.
+const CLEAR_EMPTY_TIMEOUT: Duration = Duration::from_secs(35);
+
+/// Each projection's tables whose primary key starts with `opening`.
+const BY_OPENING: [(&str, &[&str]); 4] = [
+    (
+        "booking",
+        &[
+            "plans",
+            "showings",
+            "changed_seats",
+            "seat_steps",
+            "holds",
+            "bookings",
+            "settlements",
+            "refunds",
+            "operated",
+        ],
+    ),
+    ("history", &["ticket_history"]),
+    (
+        "analytics",
+        &[
+            "analytics.openings",
+            "analytics.plans",
+            "analytics.showings",
+            "analytics.visitors",
+            "analytics.holds",
+            "analytics.sales",
+            "analytics.refusals",
+            "analytics.conflicts",
+        ],
+    ),
+    ("seat_events", &["analytics.seat_events", "analytics.plan_seats", "analytics.changes"]),
+];
+
+/// Tables with one row per partition.
+const BY_PARTITION: [(&str, &str); 2] =
+    [("analytics", "analytics.watermarks"), ("seat_events", "analytics.marks")];
+
+/// Deletes the rows of the partition's openings.
+async fn delete_openings(
+    connection: &mut PgConnection,
+    table: &str,
+    partition: Partition,
+    partitions: u32,
+) -> Result<(), sqlx::Error> {
+    // One index lookup per opening, where DISTINCT would read every row.
+    let distinct = format!(
+        "WITH RECURSIVE found (name) AS (
+             SELECT min(opening) FROM {table}
+             UNION ALL
+             SELECT (SELECT min(opening) FROM {table} WHERE opening > name) FROM found WHERE name IS NOT NULL)
+         SELECT name FROM found WHERE name IS NOT NULL"
+    );
+    let mut names: Vec<String> =
+        sqlx::query_scalar(AssertSqlSafe(distinct)).fetch_all(&mut *connection).await?;
+    names.retain(|name| is_in_partition(name, partition, partitions));
+    if !names.is_empty() {
+        let delete = format!("DELETE FROM {table} WHERE opening = ANY($1)");
+        sqlx::query(AssertSqlSafe(delete)).bind(names).execute(connection).await?;
+    }
+    Ok(())
+}
+
+pub(crate) fn is_in_partition(opening: &str, partition: Partition, partitions: u32) -> bool {
+    OpeningId::new(opening).is_ok_and(|opening| partition_of(&opening, partitions) == partition)
+}
+
+impl Checkpoints {
+    async fn delete_rows(
+        &self,
+        connection: &mut PgConnection,
+        partition: Partition,
+        partitions: u32,
+    ) -> Result<(), sqlx::Error> {
+        let timeout = sqlx::query("SELECT set_config('statement_timeout', $1, true)");
+        timeout.bind(CLEAR_TIMEOUT.as_millis().to_string()).execute(&mut *connection).await?;
+        // Partitions that only the other log had lose their rows here, so their checkpoints must go too.
+        let surplus = sqlx::query("DELETE FROM places WHERE projection = $1 AND partition >= $2");
+        surplus.bind(self.projection).bind(number(partitions)).execute(&mut *connection).await?;
+        let own = BY_OPENING.iter().find(|(projection, _)| *projection == self.projection);
+        for table in own.map_or(&[][..], |(_, tables)| tables) {
+            delete_openings(connection, table, partition, partitions).await?;
+        }
+        if let Some((_, table)) = BY_PARTITION.iter().find(|(projection, _)| *projection == self.projection) {
+            let delete =
+                AssertSqlSafe(format!("DELETE FROM {table} WHERE partition = $1 OR partition >= $2"));
+            sqlx::query(delete)
+                .bind(number(partition))
+                .bind(number(partitions))
+                .execute(&mut *connection)
+                .await?;
+        }
+        let renew = sqlx::query(
+            "INSERT INTO rebuilds (projection, partition, generation) VALUES ($1, $2, $3)
+             ON CONFLICT (projection, partition) DO UPDATE SET generation = excluded.generation",
+        );
+        renew.bind(self.projection).bind(number(partition)).bind(Uuid::new_v4()).execute(connection).await?;
+        Ok(())
+    }
+
+    pub(crate) async fn delete_stop(
+        &self,
+        connection: &mut PgConnection,
+        partition: Partition,
+    ) -> Result<(), sqlx::Error> {
+        let delete = sqlx::query("DELETE FROM stops WHERE projection = $1 AND partition = $2");
+        delete.bind(self.projection).bind(number(partition)).execute(connection).await.map(drop)
+    }
+}
+
+#[async_trait]
+impl Rebuild for Checkpoints {
+    async fn furthest(&self, partition: Partition, _: u32) -> Result<Checkpoint, StoreError> {
+        self.get(partition).await.map_err(away)
+    }
+
+    async fn generations(&self, partitions: u32) -> Result<Vec<Generation>, StoreError> {
+        let query = sqlx::query_as(
+            "SELECT generation, COALESCE(rebuilding, false) FROM generate_series(0, $2 - 1) AS nth
+             LEFT JOIN rebuilds ON projection = $1 AND partition = nth ORDER BY nth",
+        );
+        let rows = query.bind(self.projection).bind(number(partitions)).fetch_all(&self.pool);
+        let rows = in_time(rows, identity).await.map_err(away)?;
+        Ok(rows.into_iter().map(|(id, rebuilding)| Generation { id, rebuilding }).collect())
+    }
+
+    async fn mark(&self, partition: Partition, at: Checkpoint, rebuilding: bool) -> Result<(), StoreError> {
+        let upsert = sqlx::query(
+            "INSERT INTO rebuilds (projection, partition, rebuilding)
+             SELECT projection, partition, $5 FROM places
+             WHERE projection = $1 AND partition = $2 AND position = $3 AND tenure = $4 FOR SHARE
+             ON CONFLICT (projection, partition) DO UPDATE SET rebuilding = excluded.rebuilding",
+        );
+        let upsert = upsert.bind(self.projection).bind(number(partition));
+        let upsert = upsert.bind(signed(at.position)).bind(signed(at.cursor.tenure)).bind(rebuilding);
+        let marked = in_time(upsert.execute(&self.pool), identity).await.map_err(away)?;
+        if marked.rows_affected() == 1 { Ok(()) } else { Err(StoreError::Refused) }
+    }
+
+    async fn clear(
+        &self,
+        partition: Partition,
+        partitions: u32,
+        stale: Checkpoint,
+    ) -> Result<(), StoreError> {
+        let mut held = Cancellable::acquire(&self.pool).await.map_err(away)?;
+        let clearing = async {
+            let step = Batch { partition, follows: stale, to: Checkpoint::default(), events: Vec::new() };
+            let mut transaction = self.begin(&mut held.connection, &step).await?;
+            self.delete_rows(&mut transaction, partition, partitions).await.map_err(away)?;
+            if stale.position > 0 {
+                self.delete_stop(&mut transaction, partition).await.map_err(away)?;
+            }
+            transaction.commit().await.map_err(away)
+        };
+        let timeout = if stale.position > 0 { CLEAR_TIMEOUT } else { CLEAR_EMPTY_TIMEOUT };
+        tokio::time::timeout(timeout, clearing).await.map_err(|_| away(silent(timeout)))??;
+        held.release();
+        Ok(())
+    }
+}

@@ -1,0 +1,116 @@
+//! Whether a checkpoint was made from a log, and where two logs diverge.
+//!
+//! A checkpoint's cursor names the last valid record by tenure (a random 64-bit
+//! leader epoch) and rank. A copy of the log preserves both, and a writer that
+//! continues a restored log starts a new tenure. So the cursor is a fingerprint
+//! of the whole prefix, and every release has stored it.
+
+use usher_events::event::Event;
+use usher_log::record::{Offset, StoredRecord};
+use usher_log::tenure::{Cursor, Verdict, named};
+use usher_log::{Log, Partition, ReadError};
+
+use crate::store::{Checkpoint, Takeover};
+
+/// Whether reading `log` from its start leads to `checkpoint`. Usually reads one record.
+pub(crate) async fn belongs_to(
+    log: &dyn Log,
+    partition: Partition,
+    checkpoint: Checkpoint,
+) -> Result<bool, ReadError> {
+    let Checkpoint { position, cursor, takeover } = checkpoint;
+    if position == 0 {
+        return Ok(true);
+    }
+    if log.end(partition).await? < position {
+        return Ok(false);
+    }
+    // The last valid record is here, or later if some offsets have no record.
+    let mut next = takeover.map_or(0, |takeover| takeover.offset.saturating_add(cursor.n));
+    let mut replayed = takeover.is_none().then(Cursor::default);
+    let mut reader = log.read(partition, next);
+    while next < position {
+        for stored in reader.next().await? {
+            if (next..position).contains(&stored.offset) {
+                match &mut replayed {
+                    Some(replayed) => drop(replayed.judge(stored.offset, stored.record.stamp())),
+                    None if is_last_valid(cursor, &stored) => {
+                        replayed = Some(Cursor { open: true, ..cursor })
+                    }
+                    None => {}
+                }
+            }
+            next = next.max(stored.offset + 1);
+        }
+    }
+    Ok(replayed == Some(cursor))
+}
+
+fn is_last_valid(cursor: Cursor, stored: &StoredRecord) -> bool {
+    let stamp = stored.record.stamp();
+    let tenure = if stamp.is_takeover() { named(stamp.tenure, stored.offset) } else { stamp.tenure };
+    (tenure, stamp.n) == (cursor.tenure, cursor.n)
+}
+
+/// Whether the record that stopped a projection at `offset` is gone: a log that
+/// was restored up to there ends at `offset` or continues with a takeover.
+pub(crate) async fn is_cut_at(
+    log: &dyn Log,
+    partition: Partition,
+    offset: Offset,
+) -> Result<bool, ReadError> {
+    if log.end(partition).await? <= offset {
+        return Ok(true);
+    }
+    let records = log.read(partition, offset).next().await?;
+    let event = records.first().and_then(|stored| stored.record.event().ok());
+    Ok(matches!(event.as_deref(), Some(Event::WriterClaimed(_))))
+}
+
+/// The checkpoint in `log` after the events that a reader of another log had seen at `stale`.
+///
+/// Waits while `log` is only a prefix of the other one: a restore may still be
+/// running, and what it appends is not new. `progress` gets the position read.
+pub(crate) async fn divergence(
+    log: &dyn Log,
+    partition: Partition,
+    stale: Checkpoint,
+    progress: impl Fn(Offset),
+) -> Result<Checkpoint, ReadError> {
+    let end = log.end(partition).await?;
+    let mut reader = log.read(partition, 0);
+    let (mut at, mut tenure_start, mut first_new) = (Checkpoint::default(), Checkpoint::default(), None);
+    loop {
+        progress(at.position);
+        for stored in reader.next().await? {
+            if stored.offset < at.position {
+                continue;
+            }
+            let was_in_last_tenure = at.cursor.tenure == stale.cursor.tenure;
+            at.position = stored.offset + 1;
+            let verdict = at.cursor.judge(stored.offset, stored.record.stamp());
+            if verdict == Verdict::Void {
+                continue;
+            }
+            let time = stored.record.event().ok().map(|event| event.at());
+            if verdict == Verdict::Takeover {
+                let latest = time.max(at.takeover.map(|takeover| takeover.at));
+                at.takeover = latest.map(|at| Takeover { offset: stored.offset, at });
+                tenure_start = at;
+            }
+            if is_last_valid(stale.cursor, &stored) || was_in_last_tenure && verdict == Verdict::Takeover {
+                return Ok(at);
+            }
+            if at.cursor.tenure == stale.cursor.tenure {
+                // Everything up to here is shared, whatever the clocks said.
+                first_new = None;
+            } else if time > stale.takeover.map(|takeover| takeover.at) {
+                // The other log's earlier tenures had ended by the time of its last takeover.
+                first_new.get_or_insert(tenure_start);
+            }
+        }
+        if let Some(first_new) = first_new.filter(|_| at.position >= end) {
+            return Ok(first_new);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+//! Clearing one partition of the queue views.
+//!
+//! Openings are in different hash slots, so no single script can clear them all.
+//! A projector tags the openings, confirms that the partition is still stale, and
+//! deletes only what carries its tag. However late it is, it never deletes what
+//! another projector has rebuilt. The stale checkpoint goes last, so an
+//! interrupted attempt is detected again.
+
+use ::redis::{AsyncCommands, Pipeline, RedisResult, ToRedisArgs};
+use async_trait::async_trait;
+use usher_events::ids::OpeningId;
+use usher_log::Partition;
+use usher_log::partition::partition_of;
+use uuid::Uuid;
+
+use super::checkpoint::{CHUNK, parsed};
+use super::{RedisQueues, away};
+use crate::repair::{Generation, Rebuild};
+use crate::store::{Checkpoint, StoreError};
+
+impl RedisQueues {
+    /// The partition's openings by ascending checkpoint, including those of a half-applied batch.
+    async fn opening_checkpoints(
+        &self,
+        partition: Partition,
+        partitions: u32,
+    ) -> RedisResult<Vec<(OpeningId, Checkpoint)>> {
+        let names: Vec<String> = self.connection.clone().smembers(self.openings_key()).await?;
+        let openings = names.iter().filter_map(|name| OpeningId::new(name).ok());
+        let openings: Vec<_> =
+            openings.filter(|opening| partition_of(opening, partitions) == partition).collect();
+        let mut found = Vec::with_capacity(openings.len());
+        for chunk in openings.chunks(CHUNK) {
+            let mut pipeline = Pipeline::new();
+            for opening in chunk {
+                pipeline.hget(self.keys(opening).status, "place");
+            }
+            let stored: Vec<Option<String>> = pipeline.query_async(&mut self.connection.clone()).await?;
+            for (opening, stored) in chunk.iter().zip(stored) {
+                found.push((opening.clone(), parsed(stored.as_deref())?));
+            }
+        }
+        found.sort_by_key(|(_, checkpoint)| checkpoint.position);
+        Ok(found)
+    }
+
+    async fn opening_step(&self, step: &str, opening: &OpeningId, tag: &str) -> RedisResult<bool> {
+        let mut invocation = self.scripts.rebuild.key(self.keys(opening).all());
+        invocation.arg(step).arg(tag).invoke_async(&mut self.connection.clone()).await
+    }
+
+    async fn delete_opening(&self, opening: &OpeningId, tag: &str) -> RedisResult<()> {
+        if self.opening_step("delete", opening, tag).await? {
+            let mut connection = self.connection.clone();
+            let () = connection.srem(self.openings_key(), opening.as_str()).await?;
+            // Another projector may have rebuilt it since the deletion.
+            if connection.exists(self.keys(opening).status).await? {
+                let () = connection.sadd(self.openings_key(), opening.as_str()).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn partition_step(
+        &self,
+        step: &str,
+        partition: Partition,
+        expected: Checkpoint,
+        value: impl ToRedisArgs,
+    ) -> Result<(), StoreError> {
+        let (key, mut connection) = (self.checkpoint_key(partition), self.connection.clone());
+        let stored: Option<String> = connection.hget(&key, "place").await.map_err(away)?;
+        if parsed(stored.as_deref()).map_err(away)? != expected {
+            return Err(StoreError::Refused);
+        }
+        let mut invocation = self.scripts.rebuild.key(key);
+        invocation.key(self.positions_key(partition)).key(self.current_key(partition));
+        invocation.arg(step).arg(stored.unwrap_or_default()).arg(value);
+        let done: bool = invocation.invoke_async(&mut connection).await.map_err(away)?;
+        if done { Ok(()) } else { Err(StoreError::Refused) }
+    }
+}
+
+#[async_trait]
+impl Rebuild for RedisQueues {
+    async fn furthest(&self, partition: Partition, partitions: u32) -> Result<Checkpoint, StoreError> {
+        let newest = self.opening_checkpoints(partition, partitions).await.map_err(away)?.pop();
+        let stored = self.read_checkpoint(partition).await.map_err(away)?;
+        Ok(newest
+            .map(|(_, newest)| newest)
+            .filter(|newest| newest.position > stored.position)
+            .unwrap_or(stored))
+    }
+
+    async fn generations(&self, partitions: u32) -> Result<Vec<Generation>, StoreError> {
+        let mut pipeline = Pipeline::new();
+        for partition in 0..partitions {
+            pipeline.hmget(self.checkpoint_key(partition), &["generation", "rebuilding"]);
+        }
+        let found: Vec<(Option<String>, Option<bool>)> =
+            pipeline.query_async(&mut self.connection.clone()).await.map_err(away)?;
+        let generations = found.into_iter().map(|(id, rebuilding)| Generation {
+            id: id.and_then(|id| id.parse().ok()),
+            rebuilding: rebuilding.unwrap_or(false),
+        });
+        Ok(generations.collect())
+    }
+
+    async fn mark(&self, partition: Partition, at: Checkpoint, rebuilding: bool) -> Result<(), StoreError> {
+        self.partition_step("mark", partition, at, rebuilding).await
+    }
+
+    async fn clear(
+        &self,
+        partition: Partition,
+        partitions: u32,
+        stale: Checkpoint,
+    ) -> Result<(), StoreError> {
+        let generation = Uuid::new_v4().to_string();
+        let tag = format!("clear:{generation}");
+        let stored = self.read_checkpoint(partition).await.map_err(away)?;
+        let openings = self.opening_checkpoints(partition, partitions).await.map_err(away)?;
+        for (opening, _) in &openings {
+            self.opening_step("tag", opening, &tag).await.map_err(away)?;
+        }
+        if self.furthest(partition, partitions).await? != stale {
+            return Err(StoreError::Refused);
+        }
+        for (opening, _) in &openings {
+            self.delete_opening(opening, &tag).await.map_err(away)?;
+        }
+        self.partition_step("reset", partition, stored, generation).await
+    }
+}

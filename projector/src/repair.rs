@@ -1,0 +1,70 @@
+//! How a store recovers when its checkpoint belongs to another log, as it does
+//! after an older backup was restored.
+//!
+//! Every change names the checkpoint that it expects and is refused otherwise,
+//! so several projectors may repair the same partition at once.
+
+use std::time::Duration;
+
+use async_trait::async_trait;
+use usher_log::Partition;
+use uuid::Uuid;
+
+use crate::store::{Checkpoint, StoreError};
+
+/// How often readers poll [`Rebuild::generations`].
+pub const POLL_INTERVAL: Duration = Duration::from_millis(250);
+
+/// What a store does about a checkpoint of another log.
+#[derive(Clone, Copy)]
+pub enum Repair<'a> {
+    /// Nothing: the store is in memory and checks its snapshots when it loads them.
+    NotNeeded,
+    /// A view is cleared and built again.
+    Rebuild(&'a dyn Rebuild),
+    /// An outbox keeps its messages and continues where the two logs diverge.
+    Rewind(&'a dyn Rewind),
+}
+
+/// Which build of a view's partition a store holds.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Generation {
+    /// Changes with every [`Rebuild::clear`]; cached answers are invalid then.
+    pub id: Option<Uuid>,
+    /// The view must not be served.
+    pub rebuilding: bool,
+}
+
+/// A persistent view. `partitions` is the log's partition count.
+#[async_trait]
+pub trait Rebuild: Send + Sync {
+    /// The checkpoint after the newest record that left a trace in the view.
+    async fn furthest(&self, partition: Partition, partitions: u32) -> Result<Checkpoint, StoreError>;
+
+    /// The generation of each partition, in order.
+    async fn generations(&self, partitions: u32) -> Result<Vec<Generation>, StoreError>;
+
+    /// Sets [`Generation::rebuilding`], if the stored checkpoint is `at`.
+    async fn mark(&self, partition: Partition, at: Checkpoint, rebuilding: bool) -> Result<(), StoreError>;
+
+    /// Deletes the partition's data and checkpoint, if [`Self::furthest`] is `stale`.
+    /// A stop is deleted too, unless the view had applied nothing.
+    async fn clear(&self, partition: Partition, partitions: u32, stale: Checkpoint)
+    -> Result<(), StoreError>;
+}
+
+/// A store with state that the log cannot rebuild.
+#[async_trait]
+pub trait Rewind: Send + Sync {
+    /// The stored checkpoint. One that was dropped with the views is put back first.
+    async fn reinstate(&self, partition: Partition) -> Result<Checkpoint, StoreError>;
+
+    /// Moves the checkpoint from `stale` to `to`, and deletes the partition's stop.
+    async fn rewind(
+        &self,
+        partition: Partition,
+        partitions: u32,
+        stale: Checkpoint,
+        to: Checkpoint,
+    ) -> Result<(), StoreError>;
+}

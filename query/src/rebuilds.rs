@@ -1,0 +1,110 @@
+//! Views that were built from another log. They are not served until the
+//! projector has rebuilt them, and nothing cached from them is used again.
+
+use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, PoisonError, RwLock, Weak};
+
+use usher_events::ids::OpeningId;
+use usher_http::problem::Problem;
+use usher_http::server::Readiness;
+use usher_log::Partition;
+use usher_projector::repair::{Generation, POLL_INTERVAL, Repair};
+use usher_projector::store::Store;
+
+use crate::after::Views;
+use crate::state::{Parts, QueryState};
+
+/// Which views are being rebuilt.
+#[derive(Debug)]
+pub(crate) struct Rebuilds {
+    running: RwLock<BTreeSet<(&'static str, Partition)>>,
+    /// By partition: how often its caches were dropped.
+    epochs: Vec<AtomicU64>,
+}
+
+impl Rebuilds {
+    pub(crate) fn new(partitions: u32) -> Self {
+        Self { running: RwLock::default(), epochs: (0..partitions).map(|_| AtomicU64::new(0)).collect() }
+    }
+
+    /// 503 while one of `views` is being rebuilt.
+    pub(crate) fn check(&self, partition: Partition, views: &[&'static str]) -> Result<(), Problem> {
+        let running = self.running.read().unwrap_or_else(PoisonError::into_inner);
+        let Some(view) = views.iter().find(|view| running.contains(&(**view, partition))) else {
+            return Ok(());
+        };
+        let detail = format!("the {view} view was built from another log and is being rebuilt");
+        Err(Problem::unavailable("view-filling", detail))
+    }
+
+    /// Changes when earlier answers about `partition` become invalid.
+    pub(crate) fn epoch(&self, partition: Partition) -> u64 {
+        self.epochs.get(partition as usize).map_or(0, |epoch| epoch.load(Ordering::Acquire))
+    }
+
+    fn update(&self, view: &'static str, generations: &[Generation], readiness: &Readiness) {
+        let mut running = self.running.write().unwrap_or_else(PoisonError::into_inner);
+        let were_running = !running.is_empty();
+        running.retain(|(other, _)| *other != view);
+        let rebuilding = (0..).zip(generations).filter(|(_, generation)| generation.rebuilding);
+        running.extend(rebuilding.map(|(partition, _)| (view, partition)));
+        let names: Vec<_> =
+            running.iter().map(|(view, partition)| format!("{view} of partition {partition}")).collect();
+        if !names.is_empty() {
+            readiness.set_in_part(
+                "views",
+                format!("built from another log and being rebuilt: {}", names.join(", ")),
+            );
+        } else if were_running {
+            readiness.set("views", Ok(()));
+        }
+    }
+}
+
+impl QueryState {
+    /// Follows the rebuilds of a view that another process maintains, and reports them in `readiness`.
+    pub fn watch_rebuilds(&self, store: impl Store, readiness: Readiness) {
+        tokio::spawn(watch(Arc::downgrade(&self.0), store, readiness));
+    }
+
+    async fn drop_caches(&self, partition: Partition) {
+        let is_stale = |opening: &OpeningId| self.partition_of(opening) == partition;
+        self.queue_positions.forget(partition).await;
+        self.booking_positions.forget(partition).await;
+        self.names.forget().await;
+        // Sources first, so that no cache is refilled from a stale one.
+        self.reserved.forget(is_stale);
+        self.lines.forget(is_stale);
+        self.notes.forget(is_stale);
+        self.seats.forget(is_stale);
+        self.statuses.forget(is_stale);
+        self.sales.forget(is_stale);
+        self.documents.forget(is_stale);
+        if let Some(epoch) = self.rebuilds.epochs.get(partition as usize) {
+            epoch.fetch_add(1, Ordering::Release);
+        }
+    }
+}
+
+async fn watch(parts: Weak<Parts>, store: impl Store, readiness: Readiness) {
+    let Repair::Rebuild(view) = store.repair() else { return };
+    let (name, mut known) = (store.projection(), Vec::new());
+    while let Some(state) = parts.upgrade().map(QueryState) {
+        match view.generations(state.config.partitions).await {
+            Ok(generations) => {
+                for (partition, (before, now)) in (0..).zip(known.iter().zip(&generations)) {
+                    if before != now && Views::Both.projections().contains(&name) {
+                        state.drop_caches(partition).await;
+                    }
+                }
+                known = generations;
+                state.rebuilds.update(name, &known, &readiness);
+            }
+            // The outage is reported by the store's own readiness check.
+            Err(error) => tracing::debug!(view = name, %error, "cannot check for rebuilds"),
+        }
+        drop(state);
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+}
