@@ -2,6 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
+/// An opening is archived this long after it closed and its last showing began:
+/// 180 days, longer than payments are disputed. Not a setting, because every
+/// reader of a log must reach the same state.
+pub const ARCHIVED_AFTER_S: u32 = 180 * 24 * 3_600;
+
 /// Where an opening stands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

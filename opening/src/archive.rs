@@ -1,16 +1,10 @@
 //! When an opening has been over for so long that it is archived: nothing is
 //! decided about it any more, and writers forget all of it but that it was.
 
-use usher_events::states::OpeningState;
+use usher_events::states::{ARCHIVED_AFTER_S, OpeningState};
 use usher_events::time::Timestamp;
 
 use super::Opening;
-
-/// So many days after it closed and its last showing began. Longer than
-/// payments are disputed. No setting: whoever folds a log must come to the
-/// same state.
-const ARCHIVED_AFTER_DAYS: u32 = 180;
-const DAY_S: u32 = 24 * 3_600;
 
 impl Opening {
     /// When the last showing starts, or the opening closes if it has none.
@@ -28,7 +22,7 @@ impl Opening {
     /// to come by itself, like the end of a hold after an outage, comes first.
     pub fn archived_from(&self) -> Option<Timestamp> {
         let over = self.state == OpeningState::Closed && self.next_due(self.closed_at).is_none();
-        over.then(|| self.over_at().max(self.closed_at).plus_s(ARCHIVED_AFTER_DAYS * DAY_S))
+        over.then(|| self.over_at().max(self.closed_at).plus_s(ARCHIVED_AFTER_S))
     }
 
     /// Whether it is archived at `now`.

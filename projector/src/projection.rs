@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use rand::Rng;
 use tokio_util::sync::CancellationToken;
-use tokio_util::task::TaskTracker;
+use tokio_util::task::{AbortOnDropHandle, TaskTracker};
 use tracing::{debug, error, info, warn};
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, StoredRecord};
@@ -196,6 +196,9 @@ impl Outage {
 
 impl Projection {
     async fn run(self) {
+        let (store, log, partition) = (Arc::clone(&self.store), Arc::clone(&self.log), self.partition);
+        let _maintenance =
+            AbortOnDropHandle::new(tokio::spawn(async move { store.maintain(&*log, partition).await }));
         let (mut outage, mut suspected) = (Outage::default(), None);
         while !self.stop.is_cancelled() {
             match self.round(&mut outage).await {

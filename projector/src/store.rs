@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, TAKEOVER_GRACE_S};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
-use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_log::tenure::Cursor;
+use usher_log::{Log, Partition};
 
 use crate::progress::Ends;
 use crate::repair::Repair;
@@ -213,6 +213,9 @@ pub trait Store: Send + Sync + 'static {
     /// Applies a step with its checkpoint. A step in which an event is poison is
     /// applied up to that event, or not at all.
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError>;
+
+    /// Background work that runs beside a partition's projection, and is dropped with it.
+    async fn maintain(&self, _: &dyn Log, _: Partition) {}
 
     /// Keeps, beside the checkpoints, where the log ends, for those who cannot ask
     /// the log. In a process that has both, nobody needs it.

@@ -65,7 +65,7 @@ impl Stores {
     fn new(config: &Config) -> Result<Self, RoleError> {
         let pool = servers::postgres(config)?;
         Ok(Self {
-            queues: Arc::new(servers::queues(config)?),
+            queues: Arc::new(servers::queues(config)?.with_archive(pool.clone())),
             bookings: Arc::new(PostgresBookings::new(pool.clone())),
             others: [
                 Arc::new(PostgresHistory::new(pool.clone())),

@@ -22,6 +22,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let stop = shutdown.stop.clone();
     let queues = servers::queues(&config)?;
     let pool = servers::postgres(&config)?;
+    let queues = queues.with_archive(pool.clone());
     let bookings = PostgresBookings::new(pool.clone());
     let keys = parts::keys(&config, Vec::new())?;
     let listener = parts::listen(&config, 8082).await?;

@@ -36,7 +36,8 @@ const BY_OPENING: [(&str, &[&str]); 4] = [
             "operated",
         ],
     ),
-    ("history", &["ticket_history"]),
+    // The queue archive has no checkpoint of its own, and is written again when it is missing.
+    ("history", &["ticket_history", "archived_queues"]),
     (
         "analytics",
         &[

@@ -92,7 +92,6 @@ impl Projection {
     }
 
     fn report_mismatch(&self, stale: Checkpoint, remedy: &str) {
-        metrics::counter!("usher_projection_log_mismatches_total", &self.labels()).increment(1);
         let (projection, partition, position) = (self.store.projection(), self.partition, stale.position);
         warn!(projection, partition, position, "the checkpoint belongs to another log: {remedy}");
     }

@@ -8,6 +8,7 @@
 //! that lost an opening's newest steps but not its partition's checkpoint, or the
 //! other way round, is so found out, and those steps are read again.
 
+mod archive;
 mod checkpoint;
 mod connection;
 mod current;
@@ -32,8 +33,8 @@ use ::redis::{
 use async_trait::async_trait;
 use futures::{StreamExt, TryStreamExt, stream};
 use usher_events::ids::OpeningId;
-use usher_log::Partition;
 use usher_log::record::Offset;
+use usher_log::{Log, Partition};
 use usher_reach::renewed::Renewed;
 use usher_reach::trust;
 
@@ -41,6 +42,7 @@ use crate::progress::Ends;
 use crate::repair::Repair;
 use crate::store::{Act, Batch, Checkpoint, Located, Skip, Stop, Store, StoreError, ViewError};
 
+use archive::Archive;
 use connection::Connection;
 pub use notices::{listen, publish};
 use tickets::Readings;
@@ -66,6 +68,7 @@ struct Scripts {
     halls: Script,
     current: Script,
     rebuild: Script,
+    archive: Script,
 }
 
 /// The keys of one opening.
@@ -119,6 +122,7 @@ pub struct RedisQueues {
     /// The position of each opening, as this process last knew it.
     positions: Arc<Mutex<HashMap<Partition, HashMap<OpeningId, Offset>>>>,
     readings: Arc<Readings>,
+    archive: Option<Archive>,
 }
 
 impl std::fmt::Debug for RedisQueues {
@@ -209,6 +213,7 @@ impl RedisQueues {
             halls: Script::new(include_str!("redis/halls.lua")),
             current: Script::new(concat!(include_str!("redis/parts.lua"), include_str!("redis/current.lua"))),
             rebuild: Script::new(include_str!("redis/rebuild.lua")),
+            archive: Script::new(include_str!("redis/archive.lua")),
         };
         Ok(Self {
             connection,
@@ -216,6 +221,7 @@ impl RedisQueues {
             scripts: Arc::new(scripts),
             positions: Arc::default(),
             readings: Arc::default(),
+            archive: None,
         })
     }
 
@@ -355,6 +361,10 @@ impl Store for RedisQueues {
         self.move_checkpoint(batch, &positions).await?;
         self.note(batch.partition, positions);
         Ok(())
+    }
+
+    async fn maintain(&self, log: &dyn Log, partition: Partition) {
+        self.keep_archiving(log, partition).await;
     }
 
     async fn keep_ends(&self, ends: &Ends) -> Result<(), StoreError> {

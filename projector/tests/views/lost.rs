@@ -46,7 +46,7 @@ impl Snapshot {
 }
 
 /// A history of two openings, long enough to lose something of.
-pub(crate) fn history() -> Vec<Fact> {
+fn history() -> Vec<Fact> {
     let choices: Vec<_> = (0..400u32)
         .map(|i| {
             let mixed = i.wrapping_mul(0x9e37_79b9);

@@ -7,6 +7,7 @@
 
 mod analysts;
 mod answers;
+mod archived;
 mod couriers;
 mod disturbed;
 mod every_event;

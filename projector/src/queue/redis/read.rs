@@ -11,6 +11,7 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 
 use super::super::{DrawView, HallChanges, OpeningStatus, QueueReader, TicketView, Totals};
+use super::archive::List;
 use super::checkpoint::parsed;
 use super::{RedisQueues, encode, unreadable};
 use crate::store::{AsOf, Checkpoint, Takeover, ViewError};
@@ -70,11 +71,20 @@ impl RedisQueues {
         Ok((StoredCheckpoint { position: position.unwrap_or(0), checkpoint }, value))
     }
 
-    async fn read_draw(&self, opening: &OpeningId) -> Result<Option<DrawView>, ViewError> {
-        let draw: Option<String> =
-            self.connection.clone().hget(self.keys(opening).status, "draw").await.map_err(unreadable)?;
-        let draw = draw.map(|draw| serde_json::from_str(&draw)).transpose();
-        draw.map_err(|_| broken("a draw is unreadable"))
+    async fn draw_list(&self, opening: &OpeningId, list: List) -> Result<Arc<[Ticket]>, ViewError> {
+        let keys = self.keys(opening);
+        let (draw, archived): (Option<String>, Option<String>) =
+            self.connection.clone().hmget(&keys.status, &["draw", "archived"]).await.map_err(unreadable)?;
+        if let Some(source) = archived {
+            return self.archive()?.list(opening, &source, list).await;
+        }
+        let draw = draw.map(|draw| serde_json::from_str::<DrawView>(&draw)).transpose();
+        let draw = draw.map_err(|_| broken("a draw is unreadable"))?.unwrap_or_default();
+        let (key, count) = match list {
+            List::Cohort => (keys.cohort, draw.count),
+            List::Order => (keys.order, draw.seed.and(draw.count)),
+        };
+        self.list(&key, count.unwrap_or(0) as usize).await.map(Arc::from).map_err(unreadable)
     }
 }
 
@@ -189,24 +199,24 @@ impl QueueReader for RedisQueues {
         skip: u32,
     ) -> Result<Option<u32>, ViewError> {
         let keys = self.keys(opening);
-        let mut invocation = self.scripts.nth.key(keys.status);
+        let mut invocation = self.scripts.nth.key(&keys.status);
         invocation.key(keys.absent).arg(skip);
         let number: u32 = invocation.invoke_async(&mut self.connection.clone()).await.map_err(unreadable)?;
-        Ok((number > 0).then_some(number))
+        // Asked afterwards, in case the opening was archived in between.
+        let archived: Option<String> =
+            self.connection.clone().hget(&keys.status, "archived").await.map_err(unreadable)?;
+        match archived {
+            Some(source) => self.archive()?.nth_waiting(opening, &source, skip).await,
+            None => Ok((number > 0).then_some(number)),
+        }
     }
 
     async fn cohort(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
-        let draw = self.read_draw(opening).await?;
-        let count = draw.and_then(|draw| draw.count).unwrap_or(0);
-        let list = self.list(&self.keys(opening).cohort, count as usize).await;
-        list.map(Arc::from).map_err(unreadable)
+        self.draw_list(opening, List::Cohort).await
     }
 
     async fn order(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
-        let draw = self.read_draw(opening).await?;
-        let count = draw.filter(|draw| draw.seed.is_some()).and_then(|draw| draw.count).unwrap_or(0);
-        let list = self.list(&self.keys(opening).order, count as usize).await;
-        list.map(Arc::from).map_err(unreadable)
+        self.draw_list(opening, List::Order).await
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {

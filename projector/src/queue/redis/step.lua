@@ -15,11 +15,16 @@
 -- Answers OK, or the stored position when it is another, or POISON and why.
 local status, tickets, absent, lobby, lobby_states, numbers_drawn = unpack(KEYS)
 local moved_from, moved_to, inflow, outflow, halls = unpack(KEYS, 7)
-local head = redis.call('HMGET', status, 'position', 'drawn', 'cohort_count')
+local head = redis.call('HMGET', status, 'position', 'drawn', 'cohort_count', 'archived')
 local stored = head[1] or '0'
 if stored ~= ARGV[1] then return stored end
 if head[1] and ARGV[4] == '1' then return 'POISON the opening was scheduled before' end
 if not head[1] and ARGV[4] ~= '1' then return 'POISON the opening was never scheduled' end
+if head[4] and ARGV[5] ~= '' then
+  -- It was archived too early, by a wrong clock. As a lost opening it is read from the log again.
+  redis.call('UNLINK', unpack(KEYS))
+  return '0'
+end
 local drawn, lobby_is_open = head[2], not head[3]
 local next_place = redis.call('STRLEN', lobby) / 32
 local NONE = '\0\0\0\0'

@@ -1,12 +1,13 @@
 -- Tickets as they are.
 -- KEYS: the opening's status, tickets, absent, numbers, moved-from, moved-to.
 -- ARGV: the tickets.
--- Answers the opening's position and place, and the list of what was found:
+-- Answers the opening's position and place, its archive's source (false: none),
+-- and the list of what was found:
 -- false, or a ticket's state, its number (0: none), how many present ones are
 -- ahead (-1: not in a drawn line), its deadline, whose place it took over, and
 -- who took over its place ('': nobody).
 local status, tickets, absent, numbers, moved_from, moved_to = unpack(KEYS)
-local head = redis.call('HMGET', status, 'position', 'place', 'drawn')
+local head = redis.call('HMGET', status, 'position', 'place', 'drawn', 'archived')
 local drawn = head[3]
 local sub, byte = string.sub, string.byte
 
@@ -33,4 +34,4 @@ end
 local found = redis.call('HMGET', tickets, unpack(ARGV))
 local by_place = drawn and drawn_numbers(found, numbers) or {}
 for i, entry in ipairs(found) do found[i] = seen(ARGV[i], entry, by_place[i]) end
-return { head[1] or '0', head[2] or '', found }
+return { head[1] or '0', head[2] or '', head[4], found }

@@ -100,7 +100,7 @@ impl RedisQueues {
         partition: Partition,
         asked: Asked,
     ) -> Result<Answers, ViewError> {
-        let _turn = self.readings.turns.acquire().await.map_err(|_| broken("no reading has its turn"))?;
+        let turn = self.readings.turns.acquire().await.map_err(|_| broken("no reading has its turn"))?;
         let tickets = self.readings.begin(&opening, &asked);
         let keys = self.keys(&opening);
         let mut invocation = self.scripts.tickets.key(keys.status);
@@ -109,10 +109,19 @@ impl RedisQueues {
         for ticket in &tickets {
             invocation.arg(&ticket.0[..]);
         }
-        let (checkpoint, (position, own, found)): (StoredCheckpoint, (Offset, String, Vec<Value>)) =
-            self.after_checkpoint(&invocation, partition).await?;
+        let (checkpoint, (position, own, archived, found)): (
+            _,
+            (Offset, String, Option<String>, Vec<Value>),
+        ) = self.after_checkpoint(&invocation, partition).await?;
         let own = StoredCheckpoint { position, checkpoint: Some(own) };
-        let views = found.into_iter().map(view).collect();
+        // Live openings must not wait for Postgres.
+        drop(turn);
+        let views = match archived {
+            Some(source) => {
+                self.archive()?.tickets(&opening, &source, &tickets).await?.into_iter().map(Ok).collect()
+            }
+            None => found.into_iter().map(view).collect(),
+        };
         Ok(Arc::new(Reached::of(&checkpoint, &own)?.with(views)))
     }
 }

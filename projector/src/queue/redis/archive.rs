@@ -1,0 +1,162 @@
+//! Moves the per-visitor data of archived openings from Redis to Postgres.
+//!
+//! The status stays in Redis, so lists of openings and everything about live
+//! openings work without Postgres. Its field `archived` sends readers to the
+//! archive. Archives are written from the log, so either store can be emptied
+//! without the other one being rebuilt.
+
+mod replay;
+mod tables;
+
+use std::time::Duration;
+
+use ::redis::{AsyncCommands, Pipeline};
+use tracing::{info, warn};
+use usher_events::ids::OpeningId;
+use usher_events::states::{ARCHIVED_AFTER_S, OpeningState};
+use usher_events::time::Timestamp;
+use usher_log::record::Offset;
+use usher_log::{Log, Partition, ReadError};
+use usher_reach::database::Database;
+
+pub(super) use self::tables::{Archive, List};
+use super::RedisQueues;
+use super::checkpoint::{CHUNK, parsed};
+use crate::store::{Checkpoint, StoreError, ViewError};
+
+/// How often to look for openings to archive.
+const INTERVAL: Duration = Duration::from_secs(10);
+/// The same after repeated failures, each of which may have read much of the log.
+const MAX_INTERVAL: Duration = Duration::from_secs(80);
+
+#[derive(Debug, thiserror::Error)]
+enum ArchiveError {
+    #[error("Redis: {0}")]
+    Redis(#[from] ::redis::RedisError),
+    #[error("Postgres: {0}")]
+    Postgres(#[from] sqlx::Error),
+    #[error(transparent)]
+    Log(#[from] ReadError),
+    #[error(transparent)]
+    Store(#[from] StoreError),
+    #[error(transparent)]
+    View(#[from] ViewError),
+}
+
+/// A closed opening as Redis has it.
+struct Closed {
+    opening: OpeningId,
+    closes_at: Timestamp,
+    /// The checkpoint that its archive must be made from, as stored and parsed.
+    source: String,
+    checkpoint: Checkpoint,
+    is_evicted: bool,
+}
+
+impl RedisQueues {
+    /// Keeps the tickets and draws of archived openings in `database` instead of Redis.
+    #[must_use]
+    pub fn with_archive(self, database: Database) -> Self {
+        Self { archive: Some(Archive::new(database)), ..self }
+    }
+
+    pub(super) fn archive(&self) -> Result<&Archive, ViewError> {
+        let missing = || super::read::broken("the opening is archived: read it through `with_archive`");
+        self.archive.as_ref().ok_or_else(missing)
+    }
+
+    /// Archives the partition's openings as they become due, until dropped.
+    pub(super) async fn keep_archiving(&self, log: &dyn Log, partition: Partition) {
+        let Some(archive) = &self.archive else { return };
+        let (mut wait, mut log_end) = (INTERVAL, None);
+        loop {
+            wait = match self.archive_due(archive, log, partition, &mut log_end).await {
+                Ok(()) => INTERVAL,
+                Err(error) => {
+                    if wait == INTERVAL {
+                        warn!(partition, %error, "cannot move archived openings out of Redis; retrying");
+                    }
+                    MAX_INTERVAL.min(wait * 2)
+                }
+            };
+            tokio::time::sleep(wait).await;
+        }
+    }
+
+    async fn archive_due(
+        &self,
+        archive: &Archive,
+        log: &dyn Log,
+        partition: Partition,
+        log_end: &mut Option<Offset>,
+    ) -> Result<(), ArchiveError> {
+        // The projection itself reports that Redis or the log is down.
+        let Ok(position) = self.read_position(partition).await else { return Ok(()) };
+        let closed = self.closed_openings(partition).await?;
+        if closed.is_empty() {
+            return Ok(());
+        }
+        let Ok(end) = log.end(partition).await else { return Ok(()) };
+        // Compared with the previous pass, because a busy partition always lags a little.
+        let caught_up = position >= log_end.replace(end).unwrap_or(end);
+        let (known, mut missing) = (archive.look_up(partition, &closed).await?, Vec::new());
+        for (closed, known) in closed.into_iter().zip(known) {
+            let is_due =
+                known.over_at.is_some_and(|over_at| over_at.plus_s(ARCHIVED_AFTER_S) <= Timestamp::now());
+            if known.is_archived {
+                self.evict(&closed).await?;
+            } else if closed.is_evicted || is_due && caught_up {
+                missing.push((closed, known.scheduled_offset));
+            }
+        }
+        self.archive_from_log(archive, log, partition, missing).await
+    }
+
+    /// Leaves out those with visitors still admitted or inside, whose timers are yet to fire.
+    async fn closed_openings(&self, partition: Partition) -> Result<Vec<Closed>, ArchiveError> {
+        type Fields = (Option<String>, Option<i64>, Option<String>, Option<String>, Option<u32>, Option<u32>);
+        let names: Vec<String> = self.connection.clone().hkeys(self.positions_key(partition)).await?;
+        let openings: Vec<_> = names.iter().filter_map(|name| OpeningId::new(name).ok()).collect();
+        let (closed_state, mut closed) = (serde_json::to_string(&OpeningState::Closed).ok(), Vec::new());
+        for chunk in openings.chunks(CHUNK) {
+            let mut pipeline = Pipeline::new();
+            for opening in chunk {
+                pipeline.hmget(
+                    self.keys(opening).status,
+                    &["state", "closes_at", "place", "archived", "n:N", "n:I"],
+                );
+            }
+            let found: Vec<Fields> = pipeline.query_async(&mut self.connection.clone()).await?;
+            for (opening, (state, closes_at, place, archived, admitted, inside)) in chunk.iter().zip(found) {
+                let is_evicted = archived.is_some();
+                let Some((source, closes_at)) = archived.or(place).zip(closes_at.map(Timestamp)) else {
+                    continue;
+                };
+                if state == closed_state && admitted.max(inside).unwrap_or(0) == 0 {
+                    let checkpoint = parsed(Some(&source))?;
+                    closed.push(Closed {
+                        opening: opening.clone(),
+                        closes_at,
+                        source,
+                        checkpoint,
+                        is_evicted,
+                    });
+                }
+            }
+        }
+        Ok(closed)
+    }
+
+    async fn evict(&self, closed: &Closed) -> Result<(), ArchiveError> {
+        if closed.is_evicted {
+            return Ok(());
+        }
+        let keys = self.keys(&closed.opening);
+        let mut invocation = self.scripts.archive.key(&keys.status);
+        invocation.key(&keys.per_visitor()[..]).arg(&closed.source);
+        if invocation.invoke_async(&mut self.connection.clone()).await? {
+            info!(opening = %closed.opening, "moved the queue of an archived opening from Redis to Postgres");
+        }
+        Ok(())
+    }
+}

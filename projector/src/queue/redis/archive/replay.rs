@@ -1,0 +1,110 @@
+//! Builds archives by replaying the log into in-memory queue views.
+
+use std::collections::HashMap;
+
+use usher_events::event::Event;
+use usher_events::ids::Ticket;
+use usher_log::record::{Offset, StoredRecord};
+use usher_log::tenure::Cursor;
+use usher_log::{Log, Partition};
+
+use super::{Archive, ArchiveError, Closed, RedisQueues};
+use crate::judge::judge;
+use crate::lineage::belongs_to;
+use crate::queue::memory::MemoryQueues;
+use crate::store::{Batch, Checkpoint, Store, StoreError};
+
+/// One opening's queue, in partition 0 of a view of its own.
+pub(super) struct Replayed {
+    pub(super) closed: Closed,
+    pub(super) queues: MemoryQueues,
+    pub(super) tickets: Vec<Ticket>,
+}
+
+impl Replayed {
+    async fn apply(&mut self, before: Checkpoint, stored: &StoredRecord) -> Result<(), StoreError> {
+        let batch = judge(0, before, std::slice::from_ref(stored)).batch;
+        match batch.events.first().map(|located| &*located.event) {
+            Some(Event::VisitorJoined(event)) => self.tickets.push(event.ticket),
+            Some(Event::TicketMoved(event)) => self.tickets.push(event.to),
+            _ => {}
+        }
+        match self.queues.apply(&Batch { follows: self.queues.checkpoint(0).await?, ..batch }).await {
+            // Redis is past this record, so an operator has skipped it.
+            Err(StoreError::Poison { .. }) => Ok(()),
+            applied => applied,
+        }
+    }
+}
+
+/// The checkpoint before the record at `hint` if that schedules the opening, else the log's start.
+async fn start_of(
+    log: &dyn Log,
+    partition: Partition,
+    closed: &Closed,
+    hint: Option<Offset>,
+) -> Result<Checkpoint, ArchiveError> {
+    let Some(hint) = hint.filter(|hint| *hint < closed.checkpoint.position) else {
+        return Ok(Checkpoint::default());
+    };
+    let records = log.read(partition, hint).next().await?;
+    let scheduled = records.first().filter(|StoredRecord { record, .. }| {
+        record.key.as_ref() == Some(&closed.opening)
+            && matches!(record.event().as_deref(), Ok(Event::OpeningScheduled(_)))
+    });
+    Ok(scheduled.map_or_else(Checkpoint::default, |stored| {
+        let stamp = stored.record.stamp();
+        let cursor =
+            Cursor { tenure: stamp.tenure, n: stamp.n.saturating_sub(1), open: true, ..Cursor::default() };
+        Checkpoint { position: stored.offset, cursor, takeover: None }
+    }))
+}
+
+impl RedisQueues {
+    /// Archives `openings` in one pass. Each comes with the offset of its first
+    /// event, if known, and leaves memory after its last one.
+    pub(super) async fn archive_from_log(
+        &self,
+        archive: &Archive,
+        log: &dyn Log,
+        partition: Partition,
+        openings: Vec<(Closed, Option<Offset>)>,
+    ) -> Result<(), ArchiveError> {
+        let Some((first, hint)) = openings.iter().min_by_key(|(_, hint)| *hint) else { return Ok(()) };
+        let checkpoints = openings.iter().map(|(closed, _)| closed.checkpoint);
+        let last = checkpoints.max_by_key(|checkpoint| checkpoint.position).unwrap_or_default();
+        let _one_partition_at_a_time = archive.replaying.lock().await;
+        if !belongs_to(log, partition, last).await? {
+            // The projection is about to rebuild this view.
+            return Ok(());
+        }
+        let mut at = start_of(log, partition, first, *hint).await?;
+        let mut pending = HashMap::new();
+        for (closed, _) in openings {
+            pending.insert(
+                closed.opening.clone(),
+                Replayed { closed, queues: MemoryQueues::new(1), tickets: Vec::new() },
+            );
+        }
+        let mut reader = log.read(partition, at.position);
+        while at.position < last.position {
+            for stored in reader.next().await? {
+                let before = at;
+                at.position = stored.offset + 1;
+                at.cursor.judge(stored.offset, stored.record.stamp());
+                let Some(opening) = &stored.record.key else { continue };
+                let Some(replayed) = pending.get_mut(opening) else { continue };
+                replayed.apply(before, &stored).await?;
+                if at.cursor == replayed.closed.checkpoint.cursor {
+                    replayed.tickets.sort_unstable();
+                    replayed.tickets.dedup();
+                    archive.write(replayed).await?;
+                    self.evict(&replayed.closed).await?;
+                    pending.remove(opening);
+                }
+            }
+            tokio::task::yield_now().await;
+        }
+        Ok(())
+    }
+}
