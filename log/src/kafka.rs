@@ -23,6 +23,8 @@ mod reasons;
 mod security;
 mod suggest;
 mod topic;
+mod watermarks;
+mod work_group;
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -30,13 +32,14 @@ use std::time::Duration;
 use async_trait::async_trait;
 use rdkafka::ClientConfig;
 use rdkafka::config::RDKafkaLogLevel;
-use rdkafka::consumer::{BaseConsumer, Consumer};
+use rdkafka::consumer::BaseConsumer;
 use secrecy::SecretString;
 
 use self::contact::Contact;
 use self::producer::Lane;
-use self::reader::KafkaReader;
+use self::reader::Readers;
 use self::security::Kept;
+use self::watermarks::Watermarks;
 use super::{AppendError, Log, LogReader, Partition, ReadError, Report, ReportSink};
 use crate::record::{MAX_RECORD_BYTES, Offset, Record};
 
@@ -48,12 +51,15 @@ pub use self::options::refused_option;
 pub use self::security::{Access, HAS_TLS, Login, Security, Tls, Token};
 pub use self::suggest::{SuggestFault, Suggestions};
 pub use self::topic::{Setting, Severity, TopicFacts, TopicFault};
+pub use self::work_group::{Assignment, WorkGroup};
 
-/// The most bytes of a record with its key, headers and batch: what the
-/// topic's `max.message.bytes` must allow.
+/// The most bytes of a record with its key, headers and batch: the
+/// `max.message.bytes` that topics get where the brokers allow it.
 pub const MAX_MESSAGE_BYTES: usize = MAX_RECORD_BYTES + 1024 * 1024;
-/// How long the end of a partition is waited for.
-const END_TIMEOUT: Duration = Duration::from_secs(5);
+/// The smallest `max.message.bytes` that the log works with. A command can be
+/// refused for its size but a timer cannot, and the largest timer event lists 4,096
+/// seat ids of 190 four-byte characters: 3 MiB.
+pub const MIN_MESSAGE_BYTES: usize = 4 * 1024 * 1024;
 
 /// How to reach Kafka, and how the log is laid out there.
 #[derive(Debug, Clone)]
@@ -116,6 +122,26 @@ impl KafkaConfig {
         wanted.clamp(1, self.partitions.max(1) as usize)
     }
 
+    fn has_partition(&self, partition: Partition) -> Result<(), ReadError> {
+        if partition < self.partitions {
+            return Ok(());
+        }
+        Err(ReadError::Terminal(format!("there is no partition {partition}")))
+    }
+
+    /// The settings of the consumer that only looks up metadata and offsets.
+    fn metadata_client(&self) -> ClientConfig {
+        let mut client = self.client();
+        client
+            .set("allow.auto.create.topics", "false")
+            // As for readers, or an end could precede a record that was read.
+            .set("isolation.level", "read_uncommitted")
+            // Only this log line says that a broker hung up at once.
+            .set("log.connection.close", "true")
+            .set_log_level(RDKafkaLogLevel::Info);
+        client
+    }
+
     /// What all of our clients have in common.
     fn client(&self) -> ClientConfig {
         let mut client = ClientConfig::new();
@@ -147,7 +173,9 @@ pub struct KafkaLog {
     /// The partition `p` belongs to the lane `p % lanes`, also after it was
     /// taken over anew: its older records go out before the new takeover.
     lanes: Vec<Mutex<Option<Arc<Lane>>>>,
-    watermarks: Arc<Kept<BaseConsumer<Contact>>>,
+    readers: Arc<Readers>,
+    metadata: Arc<Kept<BaseConsumer<Contact>>>,
+    watermarks: Arc<Watermarks>,
 }
 
 impl std::fmt::Debug for KafkaLog {
@@ -164,7 +192,15 @@ impl KafkaLog {
         config.check(&reader::config(&config))?;
         let lanes = (0..config.producer_count()).map(|_| Mutex::new(None)).collect();
         let contact = Contact::new(&config.security);
-        Ok(Self { config: Arc::new(config), contact, lanes, watermarks: Arc::default() })
+        let (config, metadata) = (Arc::new(config), Arc::default());
+        let readers = Readers::new(Arc::clone(&config), contact.clone());
+        let watermarks = Watermarks::new(Arc::clone(&config), contact.clone(), Arc::clone(&metadata));
+        Ok(Self { config, contact, lanes, readers, metadata, watermarks })
+    }
+
+    /// A client for checking the topic that shares this log's metadata connections.
+    pub fn topic_client(&self) -> TopicClient {
+        TopicClient::sharing(&self.config, self.contact.clone(), Arc::clone(&self.metadata))
     }
 
     /// The lane of `partition`, for so many records; a new one in place of one
@@ -201,38 +237,15 @@ impl Log for KafkaLog {
     }
 
     fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {
-        let (config, contact) = (Arc::clone(&self.config), self.contact.clone());
-        Box::new(KafkaReader::new(config, contact, partition, from))
+        self.readers.read(partition, from)
     }
 
     async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
-        if partition >= self.config.partitions {
-            return Err(ReadError::Terminal(format!("there is no partition {partition}")));
-        }
-        let (config, contact) = (Arc::clone(&self.config), self.contact.clone());
-        let client = Arc::clone(&self.watermarks);
-        let asked = tokio::task::spawn_blocking(move || {
-            let make = || config.make(&config.client(), contact.clone());
-            let client = client.get(&config.security, make).map_err(|fault| fault.to_string())?;
-            // Before it is asked, since it may need a token for that.
-            contact::serve(&client);
-            client.fetch_watermarks(&config.topic, signed(partition), END_TIMEOUT).map_err(|fault| {
-                // librdkafka goes on asking a leader that died until it
-                // refreshes what it knows of the topic, every five minutes.
-                drop(client.fetch_metadata(Some(&config.topic), END_TIMEOUT));
-                contact::serve(&client);
-                contact.explain(&fault)
-            })
-        });
-        match asked.await {
-            Ok(Ok((low, high))) => {
-                self.contact.reached();
-                whole(partition, low)?;
-                u64::try_from(high).map_err(|_| ReadError::Retryable("no end is known".to_owned()))
-            }
-            Ok(Err(fault)) => Err(ReadError::Retryable(fault)),
-            Err(fault) => Err(ReadError::Retryable(fault.to_string())),
-        }
+        self.config.has_partition(partition)?;
+        let (low, high) = self.watermarks.of(partition).await.map_err(ReadError::Retryable)?;
+        self.contact.reached();
+        whole(partition, low)?;
+        u64::try_from(high).map_err(|_| ReadError::Retryable("no end is known".to_owned()))
     }
 }
 

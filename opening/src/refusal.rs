@@ -130,7 +130,10 @@ pub enum Refusal {
     MerchantConfirms,
     #[error("visitors cannot cancel this booking now; the merchant can")]
     MerchantCancels { until: Option<Timestamp> },
-    #[error("what happened would be larger than a record may be, which is {max_bytes} bytes")]
+    #[error(
+        "the resulting event exceeds the log's limit of {max_bytes} bytes per record (on Kafka, see the topic's \
+         `max.message.bytes`); nothing was changed. Send less at once, e.g. smaller plans, one by one"
+    )]
     TooLarge { max_bytes: usize },
     #[error("an instance of an older usher runs, which could not read this; ask again when all are replaced")]
     OlderInstances,

@@ -11,7 +11,7 @@ use async_trait::async_trait;
 use futures::future::{join_all, try_join_all};
 use sqlx::Row;
 use sqlx::postgres::PgRow;
-use tokio::time::MissedTickBehavior;
+use tokio::time::{MissedTickBehavior, timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 use usher_events::time::Timestamp;
@@ -26,6 +26,8 @@ use crate::store::{Store, ViewError};
 
 /// How often a projector looks where the log ends.
 const LOOK_EVERY: Duration = Duration::from_secs(1);
+/// A store that hangs delays the next write to the others by no more than this.
+const WRITE_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Where each partition of the log ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -82,8 +84,8 @@ pub async fn keep_ends(
             }
         };
         let ends = Ends { offsets, at: Timestamp::now() };
-        let kept = join_all(stores.iter().map(|store| store.keep_ends(&ends))).await;
-        for fault in kept.into_iter().filter_map(Result::err) {
+        let kept = join_all(stores.iter().map(|store| timeout(WRITE_TIMEOUT, store.keep_ends(&ends)))).await;
+        for fault in kept.into_iter().flatten().filter_map(Result::err) {
             debug!(%fault, "where the log ends was not kept");
         }
     }

@@ -2,6 +2,7 @@
 
 mod verify;
 
+use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, MutexGuard, PoisonError};
@@ -64,7 +65,7 @@ impl Projections {
             standings: Standings::default(),
         };
         stores.into_iter().for_each(|store| projections.add(&store));
-        let looking = standing::look(Arc::clone(log), partitions, Arc::clone(&projections.standings));
+        let looking = standing::look(Arc::clone(log), Arc::clone(&projections.standings));
         projections.tasks.spawn(projections.stop.clone().run_until_cancelled_owned(looking));
         projections
     }
@@ -73,8 +74,7 @@ impl Projections {
     pub fn add(&self, store: &Arc<dyn Store>) {
         let troubled = Arc::new(AtomicUsize::new(0));
         for partition in 0..self.partitions {
-            let standing = Arc::new(Standing::new(store.projection(), partition));
-            self.standings().push(Arc::clone(&standing));
+            let standing = standing::register(&mut self.standings(), store.projection(), partition);
             let projection = Projection {
                 log: Arc::clone(&self.log),
                 store: Arc::clone(store),
@@ -88,6 +88,12 @@ impl Projections {
             };
             self.tasks.spawn(projection.run());
         }
+    }
+
+    /// Projects only `partitions` from now on, and reports only on them. Until this
+    /// is called, all are projected. A step under way is finished first.
+    pub fn assign(&self, partitions: &BTreeSet<Partition>) {
+        self.standings().iter().for_each(|standing| standing.assign(partitions));
     }
 
     fn standings(&self) -> MutexGuard<'_, Vec<Arc<Standing>>> {
@@ -195,14 +201,22 @@ impl Outage {
 }
 
 impl Projection {
-    async fn run(self) {
+    async fn run(mut self) {
+        let shutdown = self.stop.clone();
+        while let Some(revoked) = self.standing.next_assignment(&shutdown).await {
+            self.stop = revoked;
+            self.run_while_assigned().await;
+        }
+    }
+
+    async fn run_while_assigned(&self) {
         let (store, log, partition) = (Arc::clone(&self.store), Arc::clone(&self.log), self.partition);
         let _maintenance =
             AbortOnDropHandle::new(tokio::spawn(async move { store.maintain(&*log, partition).await }));
         let (mut outage, mut suspected) = (Outage::default(), None);
         while !self.stop.is_cancelled() {
             match self.round(&mut outage).await {
-                Ended::Stopped => return,
+                Ended::Stopped => break,
                 Ended::Refused => self.elsewhere(&mut outage).await,
                 Ended::Unavailable(reason) => self.stand_still(&mut outage, &reason).await,
                 Ended::Unreadable(reason) => {
@@ -221,6 +235,9 @@ impl Projection {
                     }
                 }
             }
+        }
+        if outage.over() {
+            self.troubled.fetch_sub(1, Ordering::Relaxed);
         }
     }
 

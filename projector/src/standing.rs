@@ -1,11 +1,15 @@
 //! How far projections are behind the log, seen from outside of their loops:
-//! one that hangs in a step says nothing of itself.
+//! one that hangs in a step says nothing of itself. A projection whose partition is
+//! assigned to another instance is paused, and reports nothing.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
+use tokio::sync::Notify;
 use tokio::time::MissedTickBehavior;
+use tokio_util::sync::CancellationToken;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition};
 
@@ -23,9 +27,14 @@ pub(crate) struct Standing {
     projection: &'static str,
     partition: Partition,
     place: Mutex<Place>,
+    reassigned: Notify,
 }
 
 struct Place {
+    /// Whether this instance projects the partition.
+    assigned: bool,
+    /// Ends the projection's loop when the partition is revoked.
+    revoked: CancellationToken,
     /// The next offset to apply; none before the checkpoint was read.
     position: Option<Offset>,
     /// Where the log ended when somebody looked; none when nobody has.
@@ -41,6 +50,20 @@ struct Place {
 }
 
 impl Place {
+    fn new(assigned: bool) -> Self {
+        let (revoked, moved_at) = (CancellationToken::new(), Instant::now());
+        Self {
+            assigned,
+            revoked,
+            position: None,
+            end: None,
+            had_all: false,
+            moved_at,
+            trouble: None,
+            stopped: None,
+        }
+    }
+
     /// How many records it is behind, if that is known.
     fn lag(&self) -> Option<u64> {
         Some(self.end?.saturating_sub(self.position?))
@@ -52,12 +75,58 @@ impl Place {
     }
 }
 
+/// Adds a projection to `standings`, assigned like the others of its partition.
+pub(crate) fn register(
+    standings: &mut Vec<Arc<Standing>>,
+    projection: &'static str,
+    partition: Partition,
+) -> Arc<Standing> {
+    let standing = Arc::new(Standing::new(projection, partition));
+    let sibling = standings.iter().find(|other| other.partition == partition);
+    standing.place().assigned = sibling.is_none_or(|sibling| sibling.place().assigned);
+    standings.push(Arc::clone(&standing));
+    standing
+}
+
 impl Standing {
-    pub(crate) fn new(projection: &'static str, partition: Partition) -> Self {
-        let moved_at = Instant::now();
-        let place =
-            Place { position: None, end: None, had_all: false, moved_at, trouble: None, stopped: None };
-        Self { projection, partition, place: Mutex::new(place) }
+    fn new(projection: &'static str, partition: Partition) -> Self {
+        Self { projection, partition, place: Mutex::new(Place::new(true)), reassigned: Notify::new() }
+    }
+
+    /// Pauses the projection unless its partition is among `partitions`.
+    pub(crate) fn assign(&self, partitions: &BTreeSet<Partition>) {
+        let (mut place, assigned) = (self.place(), partitions.contains(&self.partition));
+        if place.assigned != assigned {
+            std::mem::replace(&mut *place, Place::new(assigned)).revoked.cancel();
+            self.reassigned.notify_one();
+        }
+    }
+
+    /// Waits until the partition is assigned; none after `shutdown`. The token is
+    /// cancelled when the partition is revoked, and at shutdown.
+    pub(crate) async fn next_assignment(&self, shutdown: &CancellationToken) -> Option<CancellationToken> {
+        while !shutdown.is_cancelled() {
+            if let Some(mut place) = self.if_assigned() {
+                place.revoked = shutdown.child_token();
+                return Some(place.revoked.clone());
+            }
+            // Alerts take the maximum over instances, so a stale value would keep them firing.
+            for gauge in
+                ["usher_projection_lag", "usher_projection_still_seconds", "usher_projection_stopped"]
+            {
+                metrics::gauge!(gauge, &self.labels()).set(0.0);
+            }
+            shutdown.run_until_cancelled(self.reassigned.notified()).await;
+        }
+        None
+    }
+
+    fn labels(&self) -> [(&'static str, String); 2] {
+        [("projection", self.projection.to_owned()), ("partition", self.partition.to_string())]
+    }
+
+    fn if_assigned(&self) -> Option<MutexGuard<'_, Place>> {
+        Some(self.place()).filter(|place| place.assigned)
     }
 
     fn place(&self) -> MutexGuard<'_, Place> {
@@ -92,24 +161,24 @@ impl Standing {
 
     /// Why it stands still until somebody acts, if it does.
     pub(crate) fn stopped(&self) -> Option<String> {
-        self.place().stopped.clone()
+        self.if_assigned()?.stopped.clone()
     }
 
     /// How many records it is behind the log, if that is known.
     pub(crate) fn lag(&self) -> Option<u64> {
-        self.place().lag()
+        self.if_assigned()?.lag()
     }
 
     /// Whether it has once had all that was in the log. Each remembers it for itself: while
     /// people buy, there is no moment at which all of them have everything, least of all where
     /// another projector moves the same views, and this one sees them only now and then.
     pub(crate) fn has_had_all(&self) -> bool {
-        self.place().had_all
+        self.if_assigned().is_none_or(|place| place.had_all)
     }
 
     /// Why it stands still, though there is something to do.
     pub(crate) fn stands_still(&self) -> Option<String> {
-        let place = self.place();
+        let place = self.if_assigned()?;
         let still = place.moved_at.elapsed();
         if still < STILL_AFTER || place.lag() == Some(0) || place.stopped.is_some() {
             return None;
@@ -125,14 +194,14 @@ impl Standing {
 
     /// The log ended at `end`.
     fn log_ends(&self, end: Offset) {
-        let mut place = self.place();
+        let Some(mut place) = self.if_assigned() else { return };
         place.end = Some(end);
         place.is_looked_at();
         let Some(lag) = place.lag() else { return };
         if lag == 0 {
             place.moved_at = Instant::now();
         }
-        let labels = [("projection", self.projection.to_owned()), ("partition", self.partition.to_string())];
+        let labels = self.labels();
         #[allow(clippy::cast_precision_loss, reason = "a gauge")]
         metrics::gauge!("usher_projection_lag", &labels).set(lag as f64);
         metrics::gauge!("usher_projection_still_seconds", &labels)
@@ -141,15 +210,19 @@ impl Standing {
 }
 
 /// Looks where the log ends, and tells each of `standings`, for ever.
-pub(crate) async fn look(log: Arc<dyn Log>, partitions: u32, standings: Standings) {
+pub(crate) async fn look(log: Arc<dyn Log>, standings: Standings) {
     let mut ticks = tokio::time::interval(LOOK_EVERY);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         ticks.tick().await;
-        let ends = join_all((0..partitions).map(|partition| log.end(partition))).await;
-        for standing in standings.lock().unwrap_or_else(PoisonError::into_inner).iter() {
+        let mut assigned = standings.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        assigned.retain(|standing| standing.place().assigned);
+        let partitions: BTreeSet<_> = assigned.iter().map(|standing| standing.partition).collect();
+        let ends = join_all(partitions.iter().map(|partition| log.end(*partition))).await;
+        let ends: BTreeMap<_, _> = partitions.into_iter().zip(ends).collect();
+        for standing in assigned {
             // Where the log is away, nobody knows whether there is something to do.
-            if let Some(Ok(end)) = ends.get(standing.partition as usize) {
+            if let Some(Ok(end)) = ends.get(&standing.partition) {
                 standing.log_ends(*end);
             }
         }
@@ -179,6 +252,13 @@ mod tests {
         assert_eq!(still.stands_still().unwrap(), format!("{expected}Postgres: it is full"));
         still.is_at(11);
         assert_eq!(still.stands_still(), None);
+    }
+
+    #[test]
+    fn a_projection_added_later_leaves_other_instances_partitions_alone() {
+        let mut standings = Vec::new();
+        register(&mut standings, "booking", 3).assign(&BTreeSet::from([2]));
+        assert!(register(&mut standings, "webhooks", 3).if_assigned().is_none());
     }
 
     #[test]

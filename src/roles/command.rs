@@ -1,7 +1,7 @@
 //! Deciding commands, over Kafka.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use secrecy::ExposeSecret;
@@ -50,13 +50,13 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let readiness = Readiness::default();
     readiness.set("writer", Err("not following the log yet".to_owned()));
 
-    let log: Arc<dyn Log> =
-        Arc::new(KafkaLog::new(kafka.clone()).map_err(|error| RoleError::Other(error.to_string()))?);
+    let log = Arc::new(KafkaLog::new(kafka.clone()).map_err(|error| RoleError::Other(error.to_string()))?);
     let writer_config = parts::writer_config(&config, address, Arc::clone(&draw_keys));
     let format = Arc::clone(&writer_config.format);
+    let max_record_bytes = Arc::clone(&writer_config.max_record_bytes);
     // Until it is known who else is there.
     format.store(1, Ordering::Relaxed);
-    let writers = Arc::new(WriterThreads::start(writer_config, Arc::clone(&log))?);
+    let writers = Arc::new(WriterThreads::start(writer_config, Arc::clone(&log) as Arc<dyn Log>)?);
     let claims = claims(&config, writers.writers(), stop.clone()).await?;
     let join_rates = parts::join_rates(&config)?;
     parts::tell_of_proxies(&join_rates, readiness.clone());
@@ -83,6 +83,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
         log,
         writers: Arc::clone(&writers),
         format,
+        max_record_bytes,
         readiness: readiness.clone(),
         gate: gate.clone(),
     };
@@ -139,10 +140,11 @@ async fn claims(
 /// What it takes to own partitions.
 struct Owning {
     kafka: KafkaConfig,
-    log: Arc<dyn Log>,
+    log: Arc<KafkaLog>,
     writers: Arc<WriterThreads>,
     /// The newest that is written.
     format: Arc<AtomicU32>,
+    max_record_bytes: Arc<AtomicUsize>,
     readiness: Readiness,
     gate: Gate,
 }
@@ -167,12 +169,22 @@ impl Owning {
     async fn own(&self, stop: &CancellationToken) -> Result<(), RoleError> {
         let Self { kafka, log, writers, readiness, .. } = self;
         let Some(facts) = servers::wait_for_topic(kafka, readiness, stop).await? else { return Ok(()) };
-        if !servers::check_partition_count(log, kafka.partitions, stop).await? {
+        if !servers::check_partition_count(&**log, kafka.partitions, stop).await? {
             return Ok(());
         }
-        servers::watch_log(Arc::clone(log), kafka.partitions, readiness.clone(), stop.clone());
-        let mut danger =
-            topic::look_after(kafka.clone(), &facts, Arc::clone(log), readiness.clone(), stop.clone());
+        servers::watch_log(
+            Arc::clone(log) as Arc<dyn Log>,
+            kafka.partitions,
+            readiness.clone(),
+            stop.clone(),
+        );
+        let mut danger = topic::look_after(
+            Arc::clone(log),
+            &facts,
+            Arc::clone(&self.max_record_bytes),
+            readiness.clone(),
+            stop.clone(),
+        );
         let suggestions = Suggestions::join(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
         let mut suggested = suggestions.watch();
         let (members, format, heeding) = (suggestions.members(), Arc::clone(&self.format), readiness.clone());

@@ -35,13 +35,14 @@ const COUNTERS: [(&str, &str); 14] = [
 ];
 
 /// All gauges.
-const GAUGES: [(&str, &str); 8] = [
+const GAUGES: [(&str, &str); 9] = [
     ("usher_audit_lag", "How much of the log `usher audit watch` has not judged yet"),
     ("usher_beacons_overdue", "Openings whose draw waits for a beacon's round that is late"),
     ("usher_connections", "Open connections"),
     ("usher_projection_lag", "Records that the log has and the view has not"),
     ("usher_projection_still_seconds", "For how long the view has not moved though there is something to do"),
     ("usher_projection_stopped", "1 where the view has stopped until an operator acts"),
+    ("usher_projector_partitions", "Partitions that this instance projects"),
     ("usher_webhooks_gone", "1 where a receiver says that it is gone for good"),
     ("usher_updates_connections", "Who listens to server-sent events"),
 ];

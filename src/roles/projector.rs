@@ -1,5 +1,7 @@
 //! Keeping the views in Redis and Postgres up to date with the log.
 
+mod sharing;
+
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -15,12 +17,12 @@ use usher_projector::booking::SeatNames;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::dead_letter::{DeadLetter, DeadLetters};
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::progress;
 use usher_projector::projection::{self, Announcer, Projections};
 use usher_projector::queue::redis;
 use usher_projector::store::{Store, StoreError};
 use usher_reach::database::Database;
 
+use self::sharing::Sharing;
 use super::parts::{self, Surroundings};
 use super::staff::Staff;
 use super::webhooks::Webhooks;
@@ -103,12 +105,12 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     if !config.export.dir.is_empty() {
         tokio::spawn(schedule::keep(Arc::clone(&config), stop.clone()));
     }
-    let (looking, waiting) = (readiness.clone(), stop.clone());
+    let (looking, waiting, group) = (readiness.clone(), shutdown.clone(), sharing::group_name(&config));
     let names = SeatNames::new(Arc::new(PostgresBookings::new(stores.database.clone())), kafka.partitions);
     let telling = webhooks.map(|webhooks| (webhooks, Arc::new(names)));
     let mut projecting = tokio::spawn(async move {
-        let projected = project(&kafka, stores.all(), telling, queues, &looking, &waiting).await;
-        waiting.cancel();
+        let projected = project(&kafka, &group, stores.all(), telling, queues, &looking, &waiting).await;
+        waiting.stop.cancel();
         projected
     });
     let surroundings = Surroundings { readiness, gate: Gate::new(true), metrics };
@@ -128,29 +130,37 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
 
 async fn project(
     kafka: &kafka::KafkaConfig,
+    group: &str,
     stores: Vec<Arc<dyn Store>>,
     webhooks: Option<(Webhooks, Arc<SeatNames>)>,
     queues: redis::RedisQueues,
     readiness: &Readiness,
-    stop: &CancellationToken,
+    Shutdown { leaving, stop }: &Shutdown,
 ) -> Result<(), RoleError> {
     let Some(facts) = servers::wait_for_topic(kafka, readiness, stop).await? else { return Ok(()) };
     let other = |error: kafka::ConfigFault| RoleError::Other(error.to_string());
-    let log: Arc<dyn Log> = Arc::new(KafkaLog::new(kafka.clone()).map_err(other)?);
-    if !servers::check_partition_count(&log, kafka.partitions, stop).await? {
+    let kafka_log = Arc::new(KafkaLog::new(kafka.clone()).map_err(other)?);
+    let log = Arc::clone(&kafka_log) as Arc<dyn Log>;
+    if !servers::check_partition_count(&*log, kafka.partitions, stop).await? {
         return Ok(());
     }
     servers::watch_log(Arc::clone(&log), kafka.partitions, readiness.clone(), stop.clone());
     // Views are made of whatever there is: only those who write heed a danger.
-    drop(topic::look_after(kafka.clone(), &facts, Arc::clone(&log), readiness.clone(), stop.clone()));
+    drop(topic::look_after(kafka_log, &facts, Arc::default(), readiness.clone(), stop.clone()));
     let letters: Arc<dyn DeadLetters> =
         Arc::new(Topic(kafka::DeadLetters::new(kafka.clone()).map_err(other)?));
     let noting = note_partitions(queues.clone(), kafka.partitions);
     tokio::spawn(stop.clone().run_until_cancelled_owned(noting));
     let announcer = Announcer::default();
     let publishing = tokio::spawn(redis::publish(queues, announcer.clone()));
-    tokio::spawn(progress::keep_ends(Arc::clone(&log), kafka.partitions, stores.clone(), stop.clone()));
-    let projections = Projections::start(&log, kafka.partitions, stores, &letters, &announcer);
+    let projections = Projections::start(&log, kafka.partitions, stores.clone(), &letters, &announcer);
+    let sharing = async {
+        let mut sharing = Sharing::new(kafka, &projections, log, stores);
+        // Leaves the group early and keeps projecting, so that others take over without a gap.
+        stop.run_until_cancelled(leaving.run_until_cancelled(sharing.run(group))).await;
+        stop.cancelled().await;
+        Ok(())
+    };
     let telling = async {
         match &webhooks {
             // An outbox that is away holds up none of the views.
@@ -161,9 +171,9 @@ async fn project(
             _ => Ok(None),
         }
     };
-    let telling = tokio::try_join!(telling, look_after(&projections, readiness, stop));
+    let telling = tokio::try_join!(telling, sharing, look_after(&projections, readiness, stop));
     projections.stop().await;
-    if let (Some(telling), ()) = telling? {
+    if let (Some(telling), (), ()) = telling? {
         telling.wait().await;
     }
     publishing.abort();
@@ -187,12 +197,14 @@ async fn look_after(
     stop: &CancellationToken,
 ) -> Result<(), RoleError> {
     let looking = async {
-        let mut stood_still = false;
+        let (mut stood_still, mut caught_up) = (false, false);
         loop {
+            // Taking over more partitions does not make an instance unready again.
+            caught_up |= projections.caught_up();
             let still = health::standing_still(projections);
             match (health::stopped(projections), &still) {
                 (Some(why), _) => readiness.set("projections", Err(why)),
-                (None, _) if !projections.caught_up() => {
+                (None, _) if !caught_up => {
                     let behind = projections.most_behind();
                     readiness.set("projections", Err(format!("reading the log: {behind} records to go")));
                 }

@@ -6,6 +6,7 @@ mod modes;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::future::join_all;
 use secrecy::{ExposeSecret, SecretString};
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
@@ -140,16 +141,16 @@ pub(crate) async fn wait_for_topic(
 /// as configured. A log that cannot be read now is waited for. False: told to
 /// stop.
 pub(crate) async fn check_partition_count(
-    log: &Arc<dyn Log>,
+    log: &dyn Log,
     configured: u32,
     stop: &CancellationToken,
 ) -> Result<bool, RoleError> {
-    if let Some(gone) = topic::what_is_gone(&**log, configured).await {
+    if let Some(gone) = topic::what_is_gone(log, configured).await {
         return Err(RoleError::Other(gone));
     }
     let mut told = false;
     loop {
-        match writer::check_partition_count(&**log, configured).await {
+        match writer::check_partition_count(log, configured).await {
             Ok(()) => return Ok(true),
             Err(StartError::Read(ReadError::Retryable(reason))) if told => debug!(reason, "retrying"),
             Err(StartError::Read(ReadError::Retryable(reason))) => {
@@ -176,8 +177,9 @@ pub(crate) fn watch_log(log: Arc<dyn Log>, partitions: u32, readiness: Readiness
 
 /// Names the first partition whose end cannot be read.
 async fn reach(log: &dyn Log, partitions: u32) -> Result<(), String> {
-    for partition in 0..partitions {
-        log.end(partition).await.map_err(|error| format!("partition {partition}: {error}"))?;
+    let ends = join_all((0..partitions).map(|partition| log.end(partition))).await;
+    for (partition, end) in ends.into_iter().enumerate() {
+        end.map_err(|error| format!("partition {partition}: {error}"))?;
     }
     Ok(())
 }

@@ -2,6 +2,7 @@
 //! the brokers may change it at any time.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use futures::future::join_all;
@@ -9,7 +10,7 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, error, info, warn};
 use usher_http::server::Readiness;
-use usher_log::kafka::{AdminFault, KafkaConfig, TopicClient, TopicFacts};
+use usher_log::kafka::{AdminFault, KafkaLog, TopicClient, TopicFacts};
 use usher_log::{Log, ReadError};
 
 /// How often it is looked at. Brokers look every five minutes, by their
@@ -30,31 +31,41 @@ struct Seen {
     unfit: Option<String>,
     /// The log is kept, but is not as well off as it should be.
     warnings: Vec<String>,
+    /// The largest record value that the topic accepts, if that is known.
+    max_record_bytes: Option<usize>,
 }
 
 impl Seen {
     fn fit(facts: &TopicFacts) -> Self {
-        Self { warnings: facts.warnings.iter().map(ToString::to_string).collect(), ..Self::default() }
+        Self {
+            warnings: facts.warnings.iter().map(ToString::to_string).collect(),
+            max_record_bytes: Some(facts.max_record_bytes()),
+            ..Self::default()
+        }
     }
 }
 
 /// Notes in `readiness`, from now on, whether the log's topic is fit for it; at
 /// the start it was as `facts` say. What comes out says whether the log is in
-/// danger: nothing may be written to it then.
+/// danger: nothing may be written to it then. `max_record_bytes` follows the topic's limit.
 pub(crate) fn look_after(
-    kafka: KafkaConfig,
+    log: Arc<KafkaLog>,
     facts: &TopicFacts,
-    log: Arc<dyn Log>,
+    max_record_bytes: Arc<AtomicUsize>,
     readiness: Readiness,
     stop: CancellationToken,
 ) -> watch::Receiver<Danger> {
     let (tell, told) = watch::channel(None);
-    let mut known = Seen::fit(facts);
+    let (mut known, partitions) = (Seen::fit(facts), facts.partitions);
+    max_record_bytes.store(facts.max_record_bytes(), Ordering::Relaxed);
     tokio::spawn(stop.run_until_cancelled_owned(async move {
-        let mut client = None;
+        let client = log.topic_client();
         loop {
-            match look(&mut client, &kafka, &*log).await {
+            match look(&client, &*log, partitions).await {
                 Ok(seen) => {
+                    if let Some(limit) = seen.max_record_bytes {
+                        max_record_bytes.store(limit, Ordering::Relaxed);
+                    }
                     if seen != known {
                         say(&seen, &known);
                     }
@@ -79,15 +90,7 @@ pub(crate) fn look_after(
     told
 }
 
-async fn look(
-    client: &mut Option<TopicClient>,
-    kafka: &KafkaConfig,
-    log: &dyn Log,
-) -> Result<Seen, AdminFault> {
-    let client = match client {
-        Some(client) => client,
-        none => none.insert(TopicClient::connect(kafka)?),
-    };
+async fn look(client: &TopicClient, log: &dyn Log, partitions: u32) -> Result<Seen, AdminFault> {
     let checked = match client.check().await {
         // A broker that has just started may not know every topic yet.
         Err(AdminFault::Missing(_)) => {
@@ -106,11 +109,15 @@ async fn look(
             ..Seen::default()
         },
         Err(fault) if fault.loses_the_log() => Seen { danger: Some(fault.to_string()), ..Seen::default() },
-        Err(fault @ AdminFault::Unfit { .. }) => Seen { unfit: Some(fault.to_string()), ..Seen::default() },
+        Err(fault @ AdminFault::Unfit { .. }) => Seen {
+            unfit: Some(fault.to_string()),
+            max_record_bytes: fault.max_record_bytes(),
+            ..Seen::default()
+        },
         Err(fault) => return Err(fault),
     };
     if seen.danger.is_none() {
-        seen.danger = what_is_gone(log, kafka.partitions).await;
+        seen.danger = what_is_gone(log, partitions).await;
     }
     Ok(seen)
 }

@@ -14,6 +14,7 @@ mod draw;
 mod embedded;
 mod key_rings;
 mod log;
+mod managed_kafka;
 mod modes;
 mod moving;
 mod operator;
@@ -23,6 +24,7 @@ mod own_pooler;
 #[path = "../../projector/tests/views/own_redis.rs"]
 mod own_redis;
 mod process;
+mod projectors;
 mod proxy;
 mod raw_topic;
 mod readme;

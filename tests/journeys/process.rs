@@ -46,6 +46,10 @@ impl Process {
         Self { words, environment: environment.to_vec(), port, child, log }
     }
 
+    pub(crate) fn id(&self) -> u32 {
+        self.child.id()
+    }
+
     pub(crate) fn url(&self) -> String {
         format!("http://127.0.0.1:{}", self.port)
     }

@@ -83,8 +83,8 @@ impl Place {
 /// A stack of one's own, taken down in the end.
 pub(crate) struct Stack {
     dir: tempfile::TempDir,
-    /// Where its broker may take an identity provider's keys from.
-    keys: String,
+    /// Options for its broker's JVM.
+    java_options: String,
     pub(crate) addresses: [String; 3],
 }
 
@@ -97,14 +97,19 @@ impl Stack {
     /// With one broker that has further `settings`, and may take keys from an
     /// address.
     pub(crate) fn with_kafka(settings: &str, keys: &str) -> Self {
-        let file = tempfile::NamedTempFile::new().unwrap();
-        std::fs::write(file.path(), settings).unwrap();
-        Self::start(&["up", "--kafka", file.path().to_str().unwrap()], keys)
+        Self::with_java_options(settings, &format!("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls={keys}"))
     }
 
-    fn start(arguments: &[&str], keys: &str) -> Self {
+    /// With one broker that has further `settings`, and options for its JVM.
+    pub(crate) fn with_java_options(settings: &str, java_options: &str) -> Self {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(file.path(), settings).unwrap();
+        Self::start(&["up", "--kafka", file.path().to_str().unwrap()], java_options)
+    }
+
+    fn start(arguments: &[&str], java_options: &str) -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let mut stack = Self { dir, addresses: Default::default(), keys: keys.to_owned() };
+        let mut stack = Self { dir, addresses: Default::default(), java_options: java_options.to_owned() };
         stack.call(arguments);
         let env =
             std::fs::read_to_string(stack.dir.path().join("env")).expect("the stack tells its addresses");
@@ -123,7 +128,7 @@ impl Stack {
         let output = Command::new(script)
             .args(arguments)
             .env("USHER_STACK_DIR", self.dir.path())
-            .env("KAFKA_OPTS", format!("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls={}", self.keys))
+            .env("KAFKA_OPTS", &self.java_options)
             .env_remove("USHER_KAFKA__BROKERS")
             .output()
             .expect("the stack's script runs");

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::sync::atomic::AtomicU32;
+use std::sync::atomic::{AtomicU32, AtomicUsize};
 use std::time::Duration;
 
 use serde::Deserialize;
 use usher_events::formats;
 use usher_log::Partition as PartitionId;
-use usher_log::record::Offset;
+use usher_log::record::{MAX_RECORD_BYTES, Offset};
 use usher_shelf::Shelf;
 
 use super::snapshots::Snapshots;
@@ -63,6 +63,9 @@ pub struct WriterConfig {
     /// The newest format that all instances read, which may change: nothing is
     /// written in a newer one. See [`usher_events::formats`].
     pub format: Arc<AtomicU32>,
+    /// The largest record value that the log accepts, which may change. A command
+    /// whose event is larger is refused.
+    pub max_record_bytes: Arc<AtomicUsize>,
     /// Which parts of the protocol are in force; all, outside of tests.
     pub rules: WriterRules,
 }
@@ -83,6 +86,7 @@ impl WriterConfig {
             shelf: None,
             pass_over: BTreeSet::new(),
             format: Arc::new(formats::NEWEST.into()),
+            max_record_bytes: Arc::new(MAX_RECORD_BYTES.into()),
             rules: WriterRules::default(),
         }
     }

@@ -9,7 +9,7 @@ use tracing::error;
 use usher_events::event::{Event, SeatRefusals};
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::time::Timestamp;
-use usher_log::record::{self, Headers, MAX_RECORD_BYTES, Record, Value};
+use usher_log::record::{self, Headers, Record, Value};
 use usher_opening::{Command, Decision, Due, Fact, Refusal, Request, Resource};
 
 use super::hashing::Hashes;
@@ -71,8 +71,8 @@ impl<T> Partition<T> {
         let (n, as_of, answer) = match chained.opening.decide(&submitted.request) {
             Ok(Decision::Accepted(event)) => match self.append(&opening, &submitted.request, event) {
                 Ok(()) => (sent + 1, sent + 1, self.done(&submitted, true)),
-                Err(NotSent::TooLarge) => {
-                    let refusal = Refusal::TooLarge { max_bytes: MAX_RECORD_BYTES };
+                Err(NotSent::TooLarge { max_bytes }) => {
+                    let refusal = Refusal::TooLarge { max_bytes };
                     (sent, sent, Answer::Refused(Box::new(refusal)))
                 }
                 Err(NotSent::TooNew) => (sent, sent, Answer::Refused(Box::new(Refusal::OlderInstances))),
@@ -152,8 +152,9 @@ impl<T> Partition<T> {
             NotSent::Fault
         })?;
         // A log that refuses a record ends the tenure, and the next one's too.
-        if value.len() > MAX_RECORD_BYTES {
-            return Err(NotSent::TooLarge);
+        let max_bytes = self.config.max_record_bytes.load(Ordering::Relaxed);
+        if value.len() > max_bytes {
+            return Err(NotSent::TooLarge { max_bytes });
         }
         let stamp = self.reign.next_stamp().ok_or(NotSent::Fault)?;
         let now = self.now;
@@ -256,7 +257,7 @@ impl<T> Partition<T> {
             Ok(Decision::Accepted(event)) => match self.append(opening, &request, event) {
                 Ok(()) => true,
                 Err(NotSent::Fault) => false,
-                Err(NotSent::TooLarge | NotSent::TooNew) => {
+                Err(NotSent::TooLarge { .. } | NotSent::TooNew) => {
                     self.due.set(opening, Some(Timestamp(now.0 + TRY_AGAIN_MS)));
                     false
                 }
@@ -318,7 +319,7 @@ impl<T> Partition<T> {
 #[derive(Debug, PartialEq, Eq)]
 enum NotSent {
     /// Its record would be larger than a log takes.
-    TooLarge,
+    TooLarge { max_bytes: usize },
     /// An instance runs that could not read it.
     TooNew,
     /// The tenure is over, or the event cannot be written down.

@@ -21,6 +21,7 @@ locals {
       { Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster", "kafka-cluster:WriteDataIdempotently"], Resource = var.kafka_arn },
       { Action = local.read_topic, Resource = local.log },
       { Action = local.write_topic, Resource = local.dead },
+      { Action = ["kafka-cluster:DescribeGroup", "kafka-cluster:AlterGroup"], Resource = "${local.groups}/usher-owners-projectors-*" },
       { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
     ]
     migrate = [
@@ -29,6 +30,9 @@ locals {
         Action   = ["kafka-cluster:CreateTopic", "kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:AlterTopicDynamicConfiguration"]
         Resource = [local.log, local.dead]
       },
+      # A new database gets the key revocations from the log.
+      { Action = local.read_topic, Resource = local.log },
+      { Action = ["kafka-cluster:DescribeGroup"], Resource = "${local.groups}/usher-reader" },
     ]
     # It follows the log, and judges it.
     watch = [

@@ -9,12 +9,16 @@ use rdkafka::config::RDKafkaLogLevel;
 use rdkafka::consumer::{BaseConsumer, Consumer};
 use rdkafka::error::{KafkaError, KafkaResult, RDKafkaErrorCode};
 use rdkafka::metadata::Metadata;
+use rdkafka::types::RDKafkaRespErr;
 use tracing::{info, warn};
 
 use super::contact::{self, Contact};
 use super::security::Kept;
-use super::topic::{Layout, Setting, Settings, Severity, TopicFacts, TopicFault, facts, find_faults, needed};
-use super::{ConfigFault, KafkaConfig};
+use super::topic::{
+    Layout, MESSAGE_LIMITS, Setting, Settings, Severity, TopicFacts, TopicFault, facts, find_faults, needed,
+    record_limit,
+};
+use super::{ConfigFault, KafkaConfig, MIN_MESSAGE_BYTES};
 
 /// How long one answer of a broker is waited for.
 const ANSWER: Duration = Duration::from_secs(15);
@@ -25,6 +29,8 @@ const REASON_WITHIN: Duration = Duration::from_secs(1);
 const KNOWN_WITHIN: Duration = Duration::from_secs(30);
 /// How often that is looked at.
 const LOOK_EVERY: Duration = Duration::from_millis(100);
+/// A message limit that is not in force after this long counts as refused.
+const LIMIT_APPLIED_WITHIN: Duration = Duration::from_secs(10);
 
 /// Why the topics could not be made, or are not fit for the log.
 #[derive(Debug, thiserror::Error)]
@@ -64,6 +70,13 @@ pub enum AdminFault {
 }
 
 impl AdminFault {
+    /// The largest record value that the topic accepts, if its limit is among the faults.
+    pub fn max_record_bytes(&self) -> Option<usize> {
+        let Self::Unfit { faults, .. } = self else { return None };
+        let fault = faults.iter().find(|fault| fault.setting == Setting::MaxMessageBytes)?;
+        fault.actual.parse().ok().map(record_limit)
+    }
+
     /// Whether the log is gone, or brokers delete of it what they may.
     pub fn loses_the_log(&self) -> bool {
         match self {
@@ -89,7 +102,7 @@ fn refused(faults: &[TopicFault]) -> String {
 /// then checks the log's. Topics that exist are never changed.
 pub async fn ensure_topics(config: &KafkaConfig) -> Result<TopicFacts, AdminFault> {
     let admin = TopicClient::connect(config)?;
-    let brokers = admin.layout(None).await?.brokers;
+    let brokers = admin.layout(&config.topic).await?.brokers;
     let replicas = config.replicas.unwrap_or_else(|| brokers.clamp(1, 3));
     admin.make(&config.topic, config.partitions, replicas).await?;
     admin.make(&config.dead_letter_topic, 1, replicas).await?;
@@ -131,7 +144,7 @@ pub struct TopicClient {
     /// Changes and describes topics.
     admin: Kept<AdminClient<Contact>>,
     /// Knows where they are, and says why brokers cannot be reached.
-    consumer: Kept<BaseConsumer<Contact>>,
+    consumer: Arc<Kept<BaseConsumer<Contact>>>,
     contact: Contact,
     config: KafkaConfig,
 }
@@ -140,8 +153,15 @@ impl TopicClient {
     /// A client that is not connected yet; it connects when it is used.
     pub fn connect(config: &KafkaConfig) -> Result<Self, AdminFault> {
         config.check(&config.client()).map_err(no_client)?;
-        let (admin, consumer) = (Kept::default(), Kept::default());
-        Ok(Self { admin, consumer, contact: Contact::new(&config.security), config: config.clone() })
+        Ok(Self::sharing(config, Contact::new(&config.security), Arc::default()))
+    }
+
+    pub(super) fn sharing(
+        config: &KafkaConfig,
+        contact: Contact,
+        consumer: Arc<Kept<BaseConsumer<Contact>>>,
+    ) -> Self {
+        Self { admin: Kept::default(), consumer, contact, config: config.clone() }
     }
 
     /// The same as [`check`](Self::check), which tells the operator of warnings.
@@ -170,10 +190,7 @@ impl TopicClient {
     }
 
     fn consumer(&self) -> Result<Arc<BaseConsumer<Contact>>, AdminFault> {
-        let mut client = self.config.client();
-        // That a broker hangs up on us at once, it says only so.
-        client.set("log.connection.close", "true").set_log_level(RDKafkaLogLevel::Info);
-        let make = || self.config.make(&client, self.contact.clone());
+        let make = || self.config.make(&self.config.metadata_client(), self.contact.clone());
         self.consumer.get(&self.config.security, make).map_err(no_client)
     }
 
@@ -181,28 +198,43 @@ impl TopicClient {
         AdminFault::Unreachable(self.contact.explain(fault))
     }
 
+    /// Creates a missing topic with the best settings that the brokers accept.
     async fn make(&self, topic: &str, partitions: u32, replicas: u32) -> Result<(), AdminFault> {
-        let count = |n: u32| i32::try_from(n).unwrap_or(i32::MAX);
-        let settings = needed(replicas);
-        let new = NewTopic::new(topic, count(partitions), TopicReplication::Fixed(count(replicas)));
-        let new = settings.iter().fold(new, |new, (setting, value)| new.set(setting.name(), value));
-        let options = AdminOptions::new().request_timeout(Some(ANSWER)).operation_timeout(Some(ANSWER));
-        let made = self.admin()?.create_topics([&new], &options).await;
-        let made = made.map_err(|fault| self.unreachable(&fault))?;
-        match made.into_iter().next() {
-            Some(Ok(_)) => info!(topic, partitions, replicas, "made the topic"),
-            Some(Err((_, RDKafkaErrorCode::TopicAlreadyExists))) => {}
-            Some(Err((_, code))) => {
-                return Err(AdminFault::NotMade { topic: topic.to_owned(), reason: code.to_string() });
-            }
-            None => return Err(no_answer()),
+        // An existing topic needs no permission to create one.
+        if self.layout(topic).await?.partitions > 0 {
+            return self.await_leaders(topic).await;
         }
-        self.await_leaders(topic).await
+        let count = |n: u32| i32::try_from(n).unwrap_or(i32::MAX);
+        let not_made = |reason| AdminFault::NotMade { topic: topic.to_owned(), reason };
+        let options = AdminOptions::new().request_timeout(Some(ANSWER)).operation_timeout(Some(ANSWER));
+        // What is left to the brokers is still checked afterwards.
+        for leave_managed in [false, true] {
+            for max_message_bytes in MESSAGE_LIMITS {
+                let mut settings = needed(replicas, max_message_bytes);
+                settings.retain(|(setting, _)| !(leave_managed && setting.may_be_managed()));
+                let new = NewTopic::new(topic, count(partitions), TopicReplication::Fixed(count(replicas)));
+                let new = settings.iter().fold(new, |new, (setting, value)| new.set(setting.name(), value));
+                let made = self.admin()?.create_topics([&new], &options).await;
+                match made.map_err(|fault| self.unreachable(&fault))?.into_iter().next() {
+                    Some(Ok(_)) => info!(topic, partitions, replicas, max_message_bytes, "made the topic"),
+                    Some(Err((_, RDKafkaErrorCode::TopicAlreadyExists))) => {}
+                    Some(Err((_, code))) if rejects_settings(code) => continue,
+                    Some(Err((_, code))) => return Err(not_made(code.to_string())),
+                    None => return Err(no_answer()),
+                }
+                return self.await_leaders(topic).await;
+            }
+        }
+        Err(not_made(format!(
+            "the brokers reject its settings; have their administrator create it with {partitions} partitions \
+             and {}",
+            listed(&needed(replicas, MIN_MESSAGE_BYTES))
+        )))
     }
 
     async fn await_leaders(&self, topic: &str) -> Result<(), AdminFault> {
         let start = Instant::now();
-        while !self.layout(Some(topic)).await?.led {
+        while !self.layout(topic).await?.led {
             if start.elapsed() > KNOWN_WITHIN {
                 let reason = "some partition has no leader".to_owned();
                 return Err(AdminFault::NotMade { topic: topic.to_owned(), reason });
@@ -217,58 +249,71 @@ impl TopicClient {
             Err(AdminFault::Missing(_)) => return Ok(Vec::new()),
             found => found?,
         };
-        let (wrong, values) = self.to_mend(&found);
+        let (wrong, values) = self.to_mend(&found, MIN_MESSAGE_BYTES);
         if wrong.is_empty() {
             return Ok(wrong);
         }
-        let topic = self.config.topic.as_str();
-        let not_mended = |reason: String| {
-            let set = values.iter().map(|(setting, value)| format!("{setting}={value}"));
-            let settings = set.collect::<Vec<_>>().join(",");
-            AdminFault::NotMended { topic: topic.to_owned(), settings, reason }
-        };
+        // Only a change of the message limit has alternatives.
+        let has_limit = wrong.iter().any(|fault| fault.setting == Setting::MaxMessageBytes);
+        let limits = if has_limit { &MESSAGE_LIMITS[..] } else { &MESSAGE_LIMITS[..1] };
+        let timeout = if has_limit { LIMIT_APPLIED_WITHIN } else { KNOWN_WITHIN };
+        for limit in limits {
+            self.alter(&found.1, &self.to_mend(&found, *limit).1).await?;
+            // The client library hides a refusal, so the settings are read back.
+            let start = Instant::now();
+            while start.elapsed() < timeout {
+                if self.to_mend(&self.describe().await?, *limit).0.is_empty() {
+                    return Ok(wrong);
+                }
+                tokio::time::sleep(LOOK_EVERY).await;
+            }
+        }
+        let reason = "the brokers did not apply the change (it needs AlterConfigs on the topic)".to_owned();
+        Err(AdminFault::NotMended { topic: self.config.topic.clone(), settings: listed(&values), reason })
+    }
+
+    /// Asks the brokers to change settings of the log's topic.
+    async fn alter(&self, current: &Settings, values: &[(Setting, String)]) -> Result<(), AdminFault> {
+        let changed = values.iter().map(|(setting, value)| (setting.name(), value.as_str()));
+        let change = AlterConfig::new(ResourceSpecifier::Topic(&self.config.topic));
         // The brokers take all that is set for a topic at once, or forget the rest.
-        let kept = found.1.of_its_own();
-        let mended = values.iter().map(|(setting, value)| (setting.name(), value.as_str()));
-        let change = AlterConfig::new(ResourceSpecifier::Topic(topic));
-        let change = kept.chain(mended).fold(change, |change, (name, value)| change.set(name, value));
+        let change =
+            current.of_its_own().chain(changed).fold(change, |change, (name, value)| change.set(name, value));
         let options = AdminOptions::new().request_timeout(Some(ANSWER));
         let altered = self.admin()?.alter_configs([&change], &options).await;
-        match altered.map_err(|fault| self.unreachable(&fault))?.into_iter().next() {
-            Some(Ok(_)) => {}
-            Some(Err((_, code))) => return Err(not_mended(code.to_string())),
-            None => return Err(no_answer()),
-        }
-        let start = Instant::now();
-        while !self.to_mend(&self.describe().await?).0.is_empty() {
-            if start.elapsed() > KNOWN_WITHIN {
-                return Err(not_mended("the brokers took the change, and go on as before".to_owned()));
-            }
-            tokio::time::sleep(LOOK_EVERY).await;
-        }
-        Ok(wrong)
+        altered.map(drop).map_err(|fault| self.unreachable(&fault))
     }
 
     /// What is wrong with a topic and is mended by settings, and by which.
-    fn to_mend(&self, (layout, settings): &(Layout, Settings)) -> (Vec<TopicFault>, Vec<(Setting, String)>) {
-        let mut values = needed(layout.replicas);
+    fn to_mend(
+        &self,
+        (layout, settings): &(Layout, Settings),
+        message_limit: usize,
+    ) -> (Vec<TopicFault>, Vec<(Setting, String)>) {
+        let mut values = needed(layout.replicas, message_limit);
         let mut faults = find_faults(&self.config, layout, settings);
         faults.retain(|fault| values.iter().any(|(setting, _)| *setting == fault.setting));
         values.retain(|(setting, _)| faults.iter().any(|fault| fault.setting == *setting));
         (faults, values)
     }
 
-    /// Asks about all topics: asking for one by name may make it.
-    async fn layout(&self, topic: Option<&str>) -> Result<Layout, AdminFault> {
+    /// A missing topic has no partitions.
+    async fn layout(&self, topic: &str) -> Result<Layout, AdminFault> {
         self.config.security.token_is_known(ANSWER).await;
-        let (client, topic) = (self.consumer()?, topic.map(str::to_owned));
+        let (client, topic) = (self.consumer()?, topic.to_owned());
         let contact = self.contact.clone();
         let asked = tokio::task::spawn_blocking(move || {
-            let metadata = metadata(&client, &contact)?;
-            let found = metadata.topics().iter().find(|found| Some(found.name()) == topic.as_deref());
+            let metadata = metadata(&client, &topic, &contact).map_err(|fault| contact.explain(&fault))?;
+            let found = metadata.topics().iter().find(|found| found.name() == topic);
+            let denied = RDKafkaRespErr::RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED;
+            if found.is_some_and(|found| found.error() == Some(denied)) {
+                return Err(format!(
+                    "not authorised for the topic `{topic}`: grant the ACLs in docs/servers.md"
+                ));
+            }
             let partitions = found.map_or(&[][..], |found| found.partitions());
             let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
-            Ok::<_, KafkaError>(Layout {
+            Ok(Layout {
                 brokers: count(metadata.brokers().len()),
                 partitions: count(partitions.len()),
                 replicas: count(partitions.iter().map(|p| p.replicas().len()).min().unwrap_or(0)),
@@ -276,14 +321,14 @@ impl TopicClient {
             })
         });
         match asked.await {
-            Ok(layout) => layout.map_err(|fault| self.unreachable(&fault)),
+            Ok(layout) => layout.map_err(AdminFault::Unreachable),
             Err(fault) => Err(AdminFault::Unreachable(fault.to_string())),
         }
     }
 
     async fn describe(&self) -> Result<(Layout, Settings), AdminFault> {
         let topic = self.config.topic.as_str();
-        let layout = self.layout(Some(topic)).await?;
+        let layout = self.layout(topic).await?;
         // The brokers describe a missing topic as one without settings.
         if layout.partitions == 0 {
             return Err(AdminFault::Missing(topic.to_owned()));
@@ -291,6 +336,9 @@ impl TopicClient {
         let options = AdminOptions::new().request_timeout(Some(ANSWER));
         let asked = self.admin()?.describe_configs([&ResourceSpecifier::Topic(topic)], &options).await;
         match asked.map_err(|fault| self.unreachable(&fault))?.into_iter().next() {
+            Some(Ok(settings)) if settings.entries.is_empty() => Err(AdminFault::Unreachable(format!(
+                "the settings of `{topic}` are not visible: allow DescribeConfigs on the topic"
+            ))),
             Some(Ok(settings)) => Ok((layout, Settings(settings))),
             Some(Err(code)) => Err(AdminFault::Unreachable(code.to_string())),
             None => Err(no_answer()),
@@ -298,12 +346,12 @@ impl TopicClient {
     }
 }
 
-/// Asks about all topics. Where a broker says no, it is not asked on and on.
-fn metadata(client: &BaseConsumer<Contact>, contact: &Contact) -> KafkaResult<Metadata> {
+/// Asks about one topic. Where a broker says no, it is not asked on and on.
+fn metadata(client: &BaseConsumer<Contact>, topic: &str, contact: &Contact) -> KafkaResult<Metadata> {
     let begun = Instant::now();
     loop {
         contact::serve(client);
-        let asked = client.fetch_metadata(None, REASON_WITHIN);
+        let asked = client.fetch_metadata(Some(topic), REASON_WITHIN);
         if asked.is_err() {
             contact::serve(client);
         }
@@ -311,6 +359,18 @@ fn metadata(client: &BaseConsumer<Contact>, contact: &Contact) -> KafkaResult<Me
             return asked;
         }
     }
+}
+
+/// Whether the brokers might accept the request with other settings.
+fn rejects_settings(code: RDKafkaErrorCode) -> bool {
+    use RDKafkaErrorCode::{InvalidConfig, InvalidRequest, PolicyViolation};
+    matches!(code, InvalidConfig | InvalidRequest | PolicyViolation)
+}
+
+/// Settings as Kafka's own tools take them.
+fn listed(settings: &[(Setting, String)]) -> String {
+    let pairs: Vec<_> = settings.iter().map(|(setting, value)| format!("{setting}={value}")).collect();
+    pairs.join(",")
 }
 
 fn no_client(fault: ConfigFault) -> AdminFault {

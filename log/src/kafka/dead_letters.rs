@@ -26,6 +26,8 @@ const LIST_TIMEOUT: Duration = Duration::from_secs(15);
 const ANSWER: Duration = Duration::from_secs(5);
 /// The longest reason that is kept, in bytes.
 const MAX_REASON: usize = 4_096;
+/// How much of a value is kept when the topic refuses all of it, in bytes.
+const TRUNCATED_VALUE: usize = 16 * 1024;
 
 /// A record that a projection could not apply.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -68,9 +70,32 @@ impl DeadLetters {
         Ok(Self { config: Arc::new(config), contact, producer: Kept::default() })
     }
 
-    /// Keeps a copy of a record, durably; the offset it has in the topic.
+    /// Keeps a copy of a record, durably; the offset it has in the topic. A value
+    /// that is too large for the topic is truncated: the log still has all of it.
     pub async fn append(&self, letter: &DeadLetter) -> Result<Offset, DeadLetterFault> {
+        let make = || self.config.make(&producer::config(&self.config), self.contact.clone());
+        let producer = self.producer.get(&self.config.security, make);
+        let producer = producer.map_err(|fault| DeadLetterFault(fault.to_string()))?;
         let reason = &letter.reason[..letter.reason.floor_char_boundary(MAX_REASON)];
+        let value = &*letter.record.value;
+        let sent = match self.send(&producer, letter, reason, value).await {
+            Err(fault) if fault.rdkafka_error_code() == Some(RDKafkaErrorCode::MessageSizeTooLarge) => {
+                let reason = format!("{reason} (value truncated from {} bytes)", value.len());
+                self.send(&producer, letter, &reason, &value[..value.len().min(TRUNCATED_VALUE)]).await
+            }
+            sent => sent,
+        };
+        let offset = sent.map_err(|fault| DeadLetterFault(self.contact.explain(&fault)))?;
+        Offset::try_from(offset).map_err(|_| DeadLetterFault("not told where".to_owned()))
+    }
+
+    async fn send(
+        &self,
+        producer: &FutureProducer<Contact>,
+        letter: &DeadLetter,
+        reason: &str,
+        value: &[u8],
+    ) -> Result<i64, KafkaError> {
         let headers = headers::encode(&letter.record.headers, 4)
             .insert(headers::header("reason", reason.as_bytes()))
             .insert(headers::header("projection", letter.projection.as_bytes()))
@@ -78,15 +103,11 @@ impl DeadLetters {
             .insert(headers::header("offset", &letter.offset.to_be_bytes()));
         let mut message = FutureRecord::to(&self.config.dead_letter_topic)
             .partition(PARTITION)
-            .payload(&*letter.record.value)
+            .payload(value)
             .headers(headers);
         message.key = letter.record.key.as_ref().map(|key| key.as_str().as_bytes());
-        let make = || self.config.make(&producer::config(&self.config), self.contact.clone());
-        let producer = self.producer.get(&self.config.security, make);
-        let producer = producer.map_err(|fault| DeadLetterFault(fault.to_string()))?;
         let sent = producer.send(message, Timeout::After(self.config.message_timeout)).await;
-        let delivered = sent.map_err(|(fault, _)| DeadLetterFault(self.contact.explain(&fault)))?;
-        Offset::try_from(delivered.offset).map_err(|_| DeadLetterFault("not told where".to_owned()))
+        sent.map(|delivered| delivered.offset).map_err(|(fault, _)| fault)
     }
 
     /// The newest dead letters, at most `limit`, oldest first, each with its

@@ -345,9 +345,11 @@ fn not_landed(fault: &KafkaError) -> AppendError {
     use RDKafkaErrorCode as Code;
     match fault.rdkafka_error_code() {
         Some(Code::PurgeQueue) => AppendError::Retryable(fault.to_string()),
+        Some(Code::MessageSizeTooLarge) => {
+            AppendError::Terminal(format!("{fault}: raise the topic's `max.message.bytes`"))
+        }
         Some(
-            Code::MessageSizeTooLarge
-            | Code::InvalidMessageSize
+            Code::InvalidMessageSize
             | Code::UnknownPartition
             | Code::UnknownTopic
             | Code::TopicAuthorizationFailed

@@ -50,7 +50,8 @@ pub struct Suggestions {
     thread: Option<JoinHandle<()>>,
 }
 
-fn config(config: &KafkaConfig) -> ClientConfig {
+/// The settings of a group member that reads nothing.
+pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
     let session_ms = config.owners_session.as_millis().max(1);
     let mut client = config.client();
     client

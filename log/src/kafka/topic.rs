@@ -4,7 +4,15 @@ use std::fmt;
 
 use rdkafka::admin::{ConfigResource, ConfigSource};
 
-use super::{KafkaConfig, MAX_MESSAGE_BYTES};
+use super::{KafkaConfig, MAX_MESSAGE_BYTES, MIN_MESSAGE_BYTES};
+use crate::record::MAX_RECORD_BYTES;
+
+/// The values of `max.message.bytes` to ask for, until the brokers accept one.
+/// Amazon MSK Serverless allows 8 MiB.
+pub(super) const MESSAGE_LIMITS: [usize; 3] = [MAX_MESSAGE_BYTES, 8 * 1024 * 1024, MIN_MESSAGE_BYTES];
+/// Room in a message for the batch header, the key, and the headers of a record or
+/// of its dead letter.
+const MESSAGE_OVERHEAD: usize = 16 * 1024;
 
 /// Something of a topic that the log depends on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -53,6 +61,11 @@ impl Setting {
     pub fn deletes(self) -> bool {
         matches!(self, Self::CleanupPolicy | Self::RetentionMs | Self::RetentionBytes)
     }
+
+    /// Whether a managed service may fix it, and refuse a topic that sets it.
+    pub(super) fn may_be_managed(self) -> bool {
+        matches!(self, Self::MinInsyncReplicas | Self::UncleanLeaderElection | Self::CompressionType)
+    }
 }
 
 impl fmt::Display for Setting {
@@ -63,14 +76,14 @@ impl fmt::Display for Setting {
 
 /// What the log's topic is made with, where `replicas` brokers keep each
 /// record; and what it is mended to.
-pub(super) fn needed(replicas: u32) -> Vec<(Setting, String)> {
+pub(super) fn needed(replicas: u32, message_limit: usize) -> Vec<(Setting, String)> {
     let in_sync = if replicas >= 3 { "2" } else { "1" };
     vec![
         (Setting::CleanupPolicy, "delete".to_owned()),
         (Setting::RetentionMs, "-1".to_owned()),
         (Setting::RetentionBytes, "-1".to_owned()),
         (Setting::TimestampType, "LogAppendTime".to_owned()),
-        (Setting::MaxMessageBytes, MAX_MESSAGE_BYTES.to_string()),
+        (Setting::MaxMessageBytes, message_limit.to_string()),
         (Setting::UncleanLeaderElection, "false".to_owned()),
         (Setting::CompressionType, "producer".to_owned()),
         (Setting::MinInsyncReplicas, in_sync.to_owned()),
@@ -115,6 +128,18 @@ pub struct TopicFacts {
     pub max_message_bytes: u64,
     /// What is to be told to the operator; none of it forbids the start.
     pub warnings: Vec<TopicFault>,
+}
+
+impl TopicFacts {
+    /// The largest record value that the topic accepts, in bytes.
+    pub fn max_record_bytes(&self) -> usize {
+        record_limit(self.max_message_bytes)
+    }
+}
+
+pub(super) fn record_limit(max_message_bytes: u64) -> usize {
+    let message = usize::try_from(max_message_bytes).unwrap_or(usize::MAX);
+    message.saturating_sub(MESSAGE_OVERHEAD).min(MAX_RECORD_BYTES)
 }
 
 /// How a topic lies on the brokers.
@@ -184,10 +209,10 @@ pub(super) fn find_faults(config: &KafkaConfig, layout: &Layout, settings: &Sett
         let actual = settings.text(setting);
         need(actual == expected, setting, expected, actual, Severity::Refuse, why);
     }
-    let least = format!("at least {MAX_MESSAGE_BYTES}");
-    let fits = usize::try_from(settings.number(MaxMessageBytes)).is_ok_and(|max| max >= MAX_MESSAGE_BYTES);
+    let least = format!("at least {MIN_MESSAGE_BYTES}");
+    let fits = usize::try_from(settings.number(MaxMessageBytes)).is_ok_and(|max| max >= MIN_MESSAGE_BYTES);
     let actual = settings.text(MaxMessageBytes);
-    let why = "the largest record would be refused";
+    let why = "the largest timer event would not fit";
     need(fits, MaxMessageBytes, &least, actual, Severity::Refuse, why);
     let (replicas, in_sync) = (i64::from(layout.replicas), settings.number(MinInsyncReplicas));
     let (actual, count) = (settings.text(MinInsyncReplicas), layout.replicas.to_string());

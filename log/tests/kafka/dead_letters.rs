@@ -1,8 +1,9 @@
 //! Dead letters come back as they were kept.
 
-use usher_log::kafka::{DeadLetter, DeadLetters};
+use usher_log::kafka::{DeadLetter, DeadLetters, KafkaConfig};
 
 use crate::place::{Place, record};
+use crate::topics::made_with;
 
 fn letter(offset: u64) -> DeadLetter {
     DeadLetter {
@@ -51,4 +52,16 @@ async fn an_endless_reason_is_cut_and_the_letter_kept() {
     letters.append(&DeadLetter { reason: "ü".repeat(1_000_000), ..letter(0) }).await.unwrap();
     let kept = letters.list(1).await.unwrap().remove(0).2;
     assert_eq!(kept.reason, "ü".repeat(2_048));
+}
+
+#[tokio::test]
+async fn a_record_too_large_for_the_dead_letter_topic_is_kept_truncated() {
+    let small = made_with(&[("max.message.bytes", "100000")]).await;
+    let config = KafkaConfig { dead_letter_topic: small.config.topic.clone(), ..small.config.clone() };
+    let (letters, mut large) = (DeadLetters::new(config).unwrap(), letter(5));
+    large.record.value = vec![b'x'; 200_000].into();
+    letters.append(&large).await.unwrap();
+    let kept = letters.list(1).await.unwrap().remove(0).2;
+    assert_eq!((kept.offset, kept.record.value.len()), (5, 16 * 1024));
+    assert!(kept.reason.ends_with("(value truncated from 200000 bytes)"), "{}", kept.reason);
 }

@@ -11,4 +11,5 @@ mod owners;
 #[allow(dead_code, reason = "some of it is for tests with brokers of their own")]
 mod place;
 mod reading;
+mod shared_readers;
 mod topics;

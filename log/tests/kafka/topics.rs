@@ -2,7 +2,8 @@
 
 use rdkafka::admin::{AdminOptions, NewTopic, TopicReplication};
 use usher_log::kafka::{
-    AdminFault, KafkaConfig, MAX_MESSAGE_BYTES, Setting, Severity, check_topic, ensure_topics, repair_topic,
+    AdminFault, KafkaConfig, MAX_MESSAGE_BYTES, MIN_MESSAGE_BYTES, Setting, Severity, check_topic,
+    ensure_topics, repair_topic,
 };
 
 use crate::place::{Place, Reports, admin, config, read, record};
@@ -43,7 +44,7 @@ async fn another_number_of_partitions_than_configured_is_refused() {
 
 #[tokio::test]
 async fn each_setting_that_could_lose_records_is_refused_by_name() {
-    let largest = format!("at least {MAX_MESSAGE_BYTES}");
+    let largest = format!("at least {MIN_MESSAGE_BYTES}");
     for (setting, expected, actual) in [
         (Setting::CleanupPolicy, "delete", "compact"),
         (Setting::RetentionMs, "-1", "604800000"),
@@ -83,6 +84,20 @@ async fn whatever_brokers_compress_by_is_read() {
 }
 
 #[tokio::test]
+async fn a_topic_with_a_lower_limit_accepts_a_burst_with_its_largest_record() {
+    let place = made_with(&[("max.message.bytes", "8388608")]).await;
+    assert_eq!(repair_topic(&place.config).await.unwrap(), []);
+    let limit = ensure_topics(&place.config).await.unwrap().max_record_bytes();
+    assert_eq!(limit, 8_372_224);
+    let mut records: Vec<_> = (0..2_000).map(|n| record(1, n)).collect();
+    records[1_000].value = vec![b'x'; limit].into();
+    let (log, mut reports) = (place.log(), Reports::new());
+    log.append(0, records, &reports.sink);
+    reports.offsets(2_000).await;
+    assert_eq!(read(&mut *log.read(0, 0), 2_000).await[1_000].record.value.len(), limit);
+}
+
+#[tokio::test]
 async fn all_faults_are_told_at_once() {
     let place = made_with(&[("cleanup.policy", "compact"), ("retention.ms", "1000")]).await;
     let told = check_topic(&place.config).await.unwrap_err().to_string();
@@ -112,7 +127,7 @@ async fn brokers_that_are_not_there_are_not_a_missing_topic() {
 }
 
 /// A topic as the log needs it, but for `settings`.
-async fn made_with(settings: &[(&str, &str)]) -> Place {
+pub(crate) async fn made_with(settings: &[(&str, &str)]) -> Place {
     let place = Place { config: config(1) };
     let largest = MAX_MESSAGE_BYTES.to_string();
     let mut topic = NewTopic::new(&place.config.topic, 1, TopicReplication::Fixed(1));

@@ -1,0 +1,200 @@
+//! The thread that answers readers' requests from two consumers.
+//!
+//! One would not do. A consumer has one position per partition and one fetch in
+//! flight per broker, so a reader that is behind would take the position from those
+//! at the end, and would wait for their long poll at every step.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::mpsc::{self, TryRecvError};
+use std::thread::JoinHandle;
+use std::time::{Duration, Instant};
+
+use tokio::sync::oneshot;
+use tracing::error;
+
+use super::fetcher::Fetcher;
+use crate::kafka::KafkaConfig;
+use crate::kafka::contact::Contact;
+use crate::record::{Offset, StoredRecord};
+use crate::{Partition, ReadError};
+
+/// How often client events are handled and idle streams closed.
+const MAINTAIN_EVERY: Duration = Duration::from_millis(250);
+
+/// At least one record, or why there is none.
+pub(super) type Response = Result<Vec<StoredRecord>, ReadError>;
+
+/// Asks for the records from `offset` on.
+pub(super) struct Request {
+    pub(super) offset: Offset,
+    /// When the reader was created. It gets nothing that was fetched earlier: a new
+    /// reader is how a projection finds out that the topic was replaced.
+    pub(super) since: Instant,
+    pub(super) reply: oneshot::Sender<Response>,
+}
+
+/// The running dispatcher. Dropping it waits for the thread to end.
+pub(super) struct Handle(Option<Running>);
+
+struct Running {
+    requests: mpsc::Sender<(Partition, Request)>,
+    thread: JoinHandle<()>,
+}
+
+impl Handle {
+    pub(super) fn start(config: Arc<KafkaConfig>, contact: Contact) -> std::io::Result<Self> {
+        let (requests, inbox) = mpsc::channel();
+        let builder = std::thread::Builder::new().name("usher-reader".to_owned());
+        let thread = builder.spawn(move || Dispatcher::new(config, contact).run(&inbox))?;
+        Ok(Self(Some(Running { requests, thread })))
+    }
+
+    pub(super) fn send(&self, partition: Partition, request: Request) {
+        if let Some(Running { requests, thread }) = &self.0 {
+            // If the thread has ended, the reader sees its reply dropped.
+            drop(requests.send((partition, request)));
+            thread.thread().unpark();
+        }
+    }
+}
+
+impl Drop for Handle {
+    fn drop(&mut self) {
+        let Some(Running { requests, thread }) = self.0.take() else { return };
+        drop(requests);
+        thread.thread().unpark();
+        if thread.join().is_err() {
+            error!("the Kafka reader thread had panicked");
+        }
+    }
+}
+
+/// The unanswered requests for one partition, oldest first.
+#[derive(Default)]
+struct Waiting {
+    requests: Vec<Request>,
+    /// The partition is known to be this long, so the tail stream will get here.
+    known_end: Offset,
+}
+
+impl Waiting {
+    fn fail(&mut self, concerns: impl Fn(Offset) -> bool, error: &ReadError) {
+        for request in self.requests.extract_if(.., |request| concerns(request.offset)) {
+            drop(request.reply.send(Err(error.clone())));
+        }
+    }
+
+    /// Answers from the fetcher's window, after pulling new records into it if `pull`.
+    fn answer(&mut self, fetcher: &mut Fetcher, partition: Partition, pull: bool) {
+        let pulled = if pull { fetcher.pull(partition) } else { Ok(()) };
+        let Some(stream) = fetcher.stream(partition) else { return };
+        let (end, window) = (stream.window.end(), &mut stream.window);
+        if self.requests.iter().any(|request| (window.start()..=end).contains(&request.offset)) {
+            stream.used_at = Instant::now();
+        }
+        for request in self.requests.extract_if(.., |request| window.contains(request.offset, request.since))
+        {
+            drop(request.reply.send(Ok(window.read(request.offset))));
+        }
+        window.trim();
+        if let Err(failure) = pulled {
+            self.fail(|offset| offset == end, &fetcher.abandon(partition, end, &failure));
+        }
+    }
+}
+
+struct Dispatcher {
+    /// Long-polls the ends of partitions, and waits for no reader.
+    tail: Fetcher,
+    /// Fetches on demand from any offset. Readers of one partition take turns.
+    catch_up: Fetcher,
+}
+
+impl Dispatcher {
+    fn new(config: Arc<KafkaConfig>, contact: Contact) -> Self {
+        let mut settings = super::config(&config);
+        let tail = Fetcher::new(Arc::clone(&config), settings.clone(), contact.clone());
+        settings
+            .set("enable.partition.eof", "true")
+            .set("fetch.wait.max.ms", "5")
+            // Prefetch one response only: the next reader may want another offset.
+            .set("queued.min.messages", "1");
+        Self { tail, catch_up: Fetcher::new(config, settings, contact) }
+    }
+
+    fn run(mut self, inbox: &mpsc::Receiver<(Partition, Request)>) {
+        let mut partitions = BTreeMap::<Partition, Waiting>::new();
+        let mut maintained_at = Instant::now();
+        loop {
+            loop {
+                match inbox.try_recv() {
+                    Ok((partition, request)) => {
+                        partitions.entry(partition).or_default().requests.push(request)
+                    }
+                    Err(TryRecvError::Empty) => break,
+                    Err(TryRecvError::Disconnected) => return,
+                }
+            }
+            for (partition, waiting) in &mut partitions {
+                self.serve(*partition, waiting);
+            }
+            if maintained_at.elapsed() >= MAINTAIN_EVERY {
+                if let Err(error) = self.tail.maintain().and(self.catch_up.maintain()) {
+                    partitions.values_mut().for_each(|waiting| waiting.fail(|_| true, &error));
+                }
+                maintained_at = Instant::now();
+            }
+            std::thread::park_timeout(MAINTAIN_EVERY.saturating_sub(maintained_at.elapsed()));
+        }
+    }
+
+    fn serve(&mut self, partition: Partition, waiting: &mut Waiting) {
+        waiting.requests.retain(|request| !request.reply.is_closed());
+        waiting.answer(&mut self.tail, partition, true);
+        waiting.answer(&mut self.catch_up, partition, false);
+        while let Some(offset) = self.next_to_catch_up(partition, waiting) {
+            let stream = self.catch_up.stream(partition).filter(|stream| stream.window.end() == offset);
+            let moved = match stream {
+                None => self.catch_up.open(partition, offset),
+                Some(stream) if stream.at_end => self.join_tail(partition, offset, waiting),
+                Some(_) => {
+                    waiting.answer(&mut self.catch_up, partition, true);
+                    let stream = self.catch_up.stream(partition);
+                    if stream.is_some_and(|stream| stream.window.end() == offset && !stream.at_end) {
+                        return;
+                    }
+                    Ok(())
+                }
+            };
+            if let Err(error) = moved {
+                waiting.fail(|requested| requested == offset, &error);
+            }
+        }
+    }
+
+    /// The offset of the oldest request that the tail stream will not answer.
+    fn next_to_catch_up(&mut self, partition: Partition, waiting: &Waiting) -> Option<Offset> {
+        let tail = self.tail.stream(partition).map(|stream| stream.window.end());
+        let is_coming =
+            |offset: &Offset| tail.is_some_and(|at| (at..=at.max(waiting.known_end)).contains(offset));
+        waiting.requests.iter().map(|request| request.offset).find(|offset| !is_coming(offset))
+    }
+
+    /// Hands the readers that have reached `end` over to the tail stream.
+    fn join_tail(
+        &mut self,
+        partition: Partition,
+        end: Offset,
+        waiting: &mut Waiting,
+    ) -> Result<(), ReadError> {
+        self.catch_up.close(partition);
+        if self.tail.stream(partition).is_some_and(|stream| stream.window.end() <= end) {
+            waiting.known_end = end;
+            return Ok(());
+        }
+        // Readers that were further ahead keep waiting for it.
+        waiting.known_end = self.tail.stream(partition).map_or(end, |stream| stream.window.end());
+        self.tail.open(partition, end)
+    }
+}

@@ -1,0 +1,270 @@
+//! One consumer, with an independent stream of records for each partition.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use rdkafka::ClientConfig;
+use rdkafka::consumer::base_consumer::PartitionQueue;
+use rdkafka::consumer::{BaseConsumer, Consumer};
+use rdkafka::error::{KafkaError, RDKafkaErrorCode};
+use rdkafka::message::BorrowedMessage;
+use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
+use tracing::warn;
+
+use super::window::{self, WINDOW_BYTES, Window};
+use crate::kafka::contact::{self, Contact};
+use crate::kafka::{KafkaConfig, headers, signed};
+use crate::record::{DecodeError, Offset, StoredRecord};
+use crate::{Partition, ReadError};
+
+/// A stream that no reader has used for this long is closed.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(2);
+/// With no timeout at all, a poll would return after one log line.
+const EVENT_POLL: Duration = Duration::from_micros(50);
+/// The most client errors that are handled at once.
+const MAX_EVENTS: usize = 256;
+
+/// One assigned partition.
+pub(super) struct Stream {
+    queue: PartitionQueue<Contact>,
+    pub(super) window: Window,
+    /// The partition ended where the window does. Needs `enable.partition.eof`.
+    pub(super) at_end: bool,
+    pub(super) used_at: Instant,
+}
+
+/// Why a stream cannot continue after the end of its window.
+pub(super) enum Failure {
+    Kafka(KafkaError),
+    /// The next record counts, but cannot be read.
+    Record(DecodeError),
+}
+
+/// What to do about an error.
+#[derive(Debug, PartialEq, Eq)]
+enum Remedy {
+    /// Nothing: librdkafka continues by itself.
+    Ignore,
+    /// Tell the readers; librdkafka reconnects by itself.
+    Wait,
+    /// Read the same offset with a new consumer. This one might skip it.
+    Reconnect,
+    /// None: the offset does not exist.
+    None,
+}
+
+fn remedy(error: &KafkaError) -> Remedy {
+    use RDKafkaErrorCode as Code;
+    match error.rdkafka_error_code() {
+        // Fetching needs no group.
+        Some(Code::BrokerTransportFailure | Code::Resolve | Code::GroupAuthorizationFailed) => Remedy::Ignore,
+        Some(Code::AllBrokersDown | Code::Authentication | Code::SSL) => Remedy::Wait,
+        Some(Code::AutoOffsetReset | Code::OffsetOutOfRange | Code::LogTruncation) => Remedy::None,
+        _ => Remedy::Reconnect,
+    }
+}
+
+fn retryable(error: impl std::fmt::Display) -> ReadError {
+    ReadError::Retryable(error.to_string())
+}
+
+/// Connects when the first stream is opened, and stays connected.
+pub(super) struct Fetcher {
+    config: Arc<KafkaConfig>,
+    settings: ClientConfig,
+    contact: Contact,
+    streams: BTreeMap<Partition, Stream>,
+    consumer: Option<Arc<BaseConsumer<Contact>>>,
+    /// The generation of certificates that the consumer was created with.
+    certificates: u64,
+}
+
+impl Fetcher {
+    pub(super) fn new(config: Arc<KafkaConfig>, settings: ClientConfig, contact: Contact) -> Self {
+        Self { config, settings, contact, streams: BTreeMap::new(), consumer: None, certificates: 0 }
+    }
+
+    pub(super) fn stream(&mut self, partition: Partition) -> Option<&mut Stream> {
+        self.streams.get_mut(&partition)
+    }
+
+    fn consumer(&mut self) -> Result<Arc<BaseConsumer<Contact>>, ReadError> {
+        if let Some(consumer) = &self.consumer {
+            return Ok(Arc::clone(consumer));
+        }
+        self.certificates = self.config.security.certificates();
+        let consumer = self.config.make(&self.settings, self.contact.clone()).map_err(retryable)?;
+        // It may need a token before it connects.
+        contact::serve(&consumer);
+        Ok(Arc::clone(self.consumer.insert(consumer)))
+    }
+
+    /// Restarts the partition's stream at `offset`, over the existing connections.
+    /// The calling thread is unparked whenever the stream has something new.
+    pub(super) fn open(&mut self, partition: Partition, offset: Offset) -> Result<(), ReadError> {
+        // Not a seek: that fails once an offset was out of range.
+        self.close(partition);
+        let (consumer, topic) = (self.consumer()?, &self.config.topic);
+        // Before the assignment, so that no record goes to the consumer's own queue.
+        let queue = consumer.split_partition_queue(topic, signed(partition));
+        let mut queue = queue.ok_or_else(|| retryable(format!("partition {partition} is unknown")))?;
+        let thread = std::thread::current();
+        queue.set_nonempty_callback(move || thread.unpark());
+        let mut list = TopicPartitionList::new();
+        let from = At::Offset(i64::try_from(offset).unwrap_or(i64::MAX));
+        list.add_partition_offset(topic, signed(partition), from).map_err(retryable)?;
+        consumer.incremental_assign(&list).map_err(retryable)?;
+        let stream = Stream { queue, window: Window::at(offset), at_end: false, used_at: Instant::now() };
+        self.streams.insert(partition, stream);
+        // There is no callback while leftovers of the previous stream are in the queue.
+        std::thread::current().unpark();
+        Ok(())
+    }
+
+    pub(super) fn close(&mut self, partition: Partition) {
+        let (Some(stream), Some(consumer)) = (self.streams.remove(&partition), &self.consumer) else {
+            return;
+        };
+        let mut list = TopicPartitionList::new();
+        list.add_partition(&self.config.topic, signed(partition));
+        let unassigned = consumer.incremental_unassign(&list);
+        // Frees what was prefetched, which is outdated now.
+        drop(stream.queue.poll(Duration::ZERO));
+        drop(stream);
+        if let Err(error) = unassigned {
+            warn!(partition, %error, "cannot unassign a partition; reconnecting");
+            self.disconnect();
+        }
+    }
+
+    fn disconnect(&mut self) {
+        self.streams.clear();
+        if let Some(consumer) = self.consumer.take() {
+            contact::drop_elsewhere(consumer);
+        }
+    }
+
+    /// Moves what has arrived into the partition's window, without waiting.
+    pub(super) fn pull(&mut self, partition: Partition) -> Result<(), Failure> {
+        let Some(Stream { queue, window, at_end, .. }) = self.streams.get_mut(&partition) else {
+            return Ok(());
+        };
+        let (mut bytes, now) = (0, Instant::now());
+        while bytes < WINDOW_BYTES {
+            match queue.poll(Duration::ZERO) {
+                None => return Ok(()),
+                Some(Ok(message)) => {
+                    self.contact.reached();
+                    let Some(stored) = decode(&message, partition, window.end(), &self.contact)? else {
+                        continue;
+                    };
+                    bytes += window::size(&stored);
+                    window.push(stored, now);
+                    *at_end = false;
+                }
+                Some(Err(KafkaError::PartitionEOF(_))) => *at_end = true,
+                Some(Err(error)) => return Err(Failure::Kafka(error)),
+            }
+        }
+        // There may be more, after the other partitions have had their turn.
+        std::thread::current().unpark();
+        Ok(())
+    }
+
+    /// Ends a stream that failed at `offset`; returns the error for its readers.
+    pub(super) fn abandon(&mut self, partition: Partition, offset: Offset, failure: &Failure) -> ReadError {
+        self.close(partition);
+        let error = match failure {
+            Failure::Kafka(error) => error,
+            Failure::Record(error) => return ReadError::Terminal(format!("offset {offset}: {error}")),
+        };
+        let text = self.contact.explain(error);
+        match remedy(error) {
+            Remedy::None => return ReadError::Terminal(format!("offset {offset}: {text}")),
+            Remedy::Reconnect => self.disconnect(),
+            Remedy::Ignore | Remedy::Wait => {}
+        }
+        ReadError::Retryable(text)
+    }
+
+    /// Closes idle streams and handles the client's events. An error concerns every
+    /// partition; a consumer that nobody is using reports none.
+    pub(super) fn maintain(&mut self) -> Result<(), ReadError> {
+        let idle = self.streams.iter().filter(|(_, stream)| stream.used_at.elapsed() > IDLE_TIMEOUT);
+        for partition in idle.map(|(partition, _)| *partition).collect::<Vec<_>>() {
+            self.close(partition);
+        }
+        if self.certificates != self.config.security.certificates() {
+            self.disconnect();
+        }
+        let Some(consumer) = &self.consumer else { return Ok(()) };
+        let (mut outcome, mut reconnect) = (Ok(()), false);
+        for event in std::iter::from_fn(|| consumer.poll(EVENT_POLL)).take(MAX_EVENTS) {
+            match event {
+                // A record here is missing from its stream.
+                Ok(_) => reconnect = true,
+                Err(error) if remedy(&error) == Remedy::Ignore => {}
+                Err(error) => {
+                    reconnect |= remedy(&error) != Remedy::Wait;
+                    if !self.streams.is_empty() {
+                        outcome = Err(ReadError::Retryable(self.contact.explain(&error)));
+                    }
+                }
+            }
+        }
+        if reconnect {
+            self.disconnect();
+        }
+        outcome
+    }
+}
+
+impl Drop for Fetcher {
+    fn drop(&mut self) {
+        self.disconnect();
+    }
+}
+
+/// The record in `message`; none if it precedes the `expected` offset.
+fn decode(
+    message: &BorrowedMessage<'_>,
+    partition: Partition,
+    expected: Offset,
+    contact: &Contact,
+) -> Result<Option<StoredRecord>, Failure> {
+    let (stored, foreign) = headers::stored(message);
+    let offset = stored.offset;
+    if offset < expected {
+        return Ok(None);
+    }
+    if offset > expected
+        && let Some(held_back) = contact.may_say("offsets without records")
+    {
+        warn!(partition, offset, expected, held_back, "offsets without records: who else writes here?");
+    }
+    match foreign {
+        Some(newer @ DecodeError::Newer(_)) => return Err(Failure::Record(newer)),
+        Some(fault) => {
+            metrics::counter!("usher_log_foreign_records_total").increment(1);
+            if let Some(held_back) = contact.may_say("foreign record") {
+                warn!(partition, offset, held_back, %fault, "ignored a record that usher did not write");
+            }
+        }
+        None => {}
+    }
+    Ok(Some(stored))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_fault_that_might_skip_records_has_the_same_place_read_again() {
+        let remedy = |code| remedy(&KafkaError::MessageConsumption(code));
+        assert_eq!(remedy(RDKafkaErrorCode::BadMessage), Remedy::Reconnect);
+        assert_eq!(remedy(RDKafkaErrorCode::AllBrokersDown), Remedy::Wait);
+        assert_eq!(remedy(RDKafkaErrorCode::AutoOffsetReset), Remedy::None);
+    }
+}

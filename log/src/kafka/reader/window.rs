@@ -1,0 +1,74 @@
+//! The most recently fetched records of a partition, so that readers at nearby
+//! offsets share one fetch.
+
+use std::collections::VecDeque;
+use std::time::Instant;
+
+use crate::record::{Offset, StoredRecord};
+
+/// The size of a window, and of a response. One record may exceed it.
+pub(super) const WINDOW_BYTES: usize = 2 * 1024 * 1024;
+
+/// Every record from `start` up to `end`.
+pub(super) struct Window {
+    start: Offset,
+    end: Offset,
+    /// Each with the time when it was fetched.
+    records: VecDeque<(StoredRecord, Instant)>,
+    bytes: usize,
+}
+
+/// Roughly the memory that a record occupies.
+pub(super) fn size(stored: &StoredRecord) -> usize {
+    size_of::<StoredRecord>() + stored.record.value.len()
+}
+
+impl Window {
+    pub(super) fn at(offset: Offset) -> Self {
+        Self { start: offset, end: offset, records: VecDeque::new(), bytes: 0 }
+    }
+
+    pub(super) fn start(&self) -> Offset {
+        self.start
+    }
+
+    pub(super) fn end(&self) -> Offset {
+        self.end
+    }
+
+    pub(super) fn push(&mut self, stored: StoredRecord, fetched_at: Instant) {
+        self.end = stored.offset + 1;
+        self.bytes += size(&stored);
+        self.records.push_back((stored, fetched_at));
+    }
+
+    fn records_from(&self, offset: Offset) -> impl Iterator<Item = &(StoredRecord, Instant)> {
+        self.records.range(self.records.partition_point(|(stored, _)| stored.offset < offset)..)
+    }
+
+    /// Whether it has the first record from `offset` on, fetched no earlier than `since`.
+    pub(super) fn contains(&self, offset: Offset, since: Instant) -> bool {
+        offset >= self.start && self.records_from(offset).next().is_some_and(|(_, at)| *at >= since)
+    }
+
+    /// The records from `offset` on: at least one, if the window contains it.
+    pub(super) fn read(&self, offset: Offset) -> Vec<StoredRecord> {
+        let mut bytes = 0;
+        let has_room = |stored: &&StoredRecord| {
+            let before = bytes;
+            bytes += size(stored);
+            before < WINDOW_BYTES
+        };
+        self.records_from(offset).map(|(stored, _)| stored).take_while(has_room).cloned().collect()
+    }
+
+    /// Evicts the oldest records until the rest fit.
+    pub(super) fn trim(&mut self) {
+        while self.bytes > WINDOW_BYTES
+            && let Some((oldest, _)) = self.records.pop_front()
+        {
+            self.start = oldest.offset + 1;
+            self.bytes -= size(&oldest);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! Where partitions begin and end.
+//!
+//! Several tasks ask for every partition each second, and librdkafka blocks a thread
+//! per call. So concurrent lookups are batched. Nothing is cached: a response is
+//! always fetched after its request.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use rdkafka::consumer::{BaseConsumer, Consumer};
+use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
+use tokio::sync::oneshot;
+
+use super::contact::{self, Contact};
+use super::security::Kept;
+use super::{KafkaConfig, signed};
+use crate::Partition;
+
+/// The timeout of a batch, after which its partitions are looked up one by one.
+const BATCH_TIMEOUT: Duration = Duration::from_secs(1);
+/// The timeout for one partition.
+const TIMEOUT: Duration = Duration::from_secs(5);
+
+/// A partition's first offset, and the offset after its last record.
+type Marks = (i64, i64);
+
+pub(super) struct Watermarks {
+    config: Arc<KafkaConfig>,
+    contact: Contact,
+    client: Arc<Kept<BaseConsumer<Contact>>>,
+    pending: Mutex<Vec<(Partition, oneshot::Sender<Marks>)>>,
+    /// Held while a batch is in flight; the next one fills meanwhile.
+    in_flight: Mutex<()>,
+    /// Kept out of batches: one partition without a leader fails a whole batch.
+    failing: Mutex<BTreeSet<Partition>>,
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl Watermarks {
+    pub(super) fn new(
+        config: Arc<KafkaConfig>,
+        contact: Contact,
+        client: Arc<Kept<BaseConsumer<Contact>>>,
+    ) -> Arc<Self> {
+        let (pending, in_flight, failing) = Default::default();
+        Arc::new(Self { config, contact, client, pending, in_flight, failing })
+    }
+
+    /// The marks of `partition`, or why the brokers do not give them now.
+    pub(super) async fn of(self: &Arc<Self>, partition: Partition) -> Result<Marks, String> {
+        let is_failing = lock(&self.failing).contains(&partition);
+        if !is_failing && let Ok(marks) = self.enqueue(partition).await {
+            return Ok(marks);
+        }
+        lock(&self.failing).insert(partition);
+        let this = Arc::clone(self);
+        let fetched = tokio::task::spawn_blocking(move || this.fetch_one(partition)).await;
+        let marks = fetched.map_err(|error| error.to_string())??;
+        lock(&self.failing).remove(&partition);
+        Ok(marks)
+    }
+
+    /// Adds `partition` to the next batch. The sender is dropped if that fails.
+    fn enqueue(self: &Arc<Self>, partition: Partition) -> oneshot::Receiver<Marks> {
+        let (reply, response) = oneshot::channel();
+        let mut pending = lock(&self.pending);
+        pending.push((partition, reply));
+        if pending.len() == 1 {
+            let this = Arc::clone(self);
+            tokio::task::spawn_blocking(move || this.fetch_batch());
+        }
+        response
+    }
+
+    fn client(&self) -> Result<Arc<BaseConsumer<Contact>>, String> {
+        let make = || self.config.make(&self.config.metadata_client(), self.contact.clone());
+        let client = self.client.get(&self.config.security, make).map_err(|fault| fault.to_string())?;
+        // It may need a token before it can ask.
+        contact::serve(&client);
+        Ok(client)
+    }
+
+    fn fetch_batch(&self) {
+        let _in_flight = lock(&self.in_flight);
+        let client = self.client();
+        let batch = std::mem::take(&mut *lock(&self.pending));
+        let Ok(client) = client else { return };
+        let partitions = batch.iter().map(|(partition, _)| signed(*partition)).collect();
+        let Some(lows) = self.list_offsets(&client, &partitions, At::Beginning) else { return };
+        let Some(highs) = self.list_offsets(&client, &partitions, At::End) else { return };
+        for (partition, reply) in batch {
+            if let Some((low, high)) = lows.get(&signed(partition)).zip(highs.get(&signed(partition))) {
+                reply.send((*low, *high)).ok();
+            }
+        }
+    }
+
+    /// Sends one request to each leader. Kafka takes both ends as special timestamps.
+    fn list_offsets(
+        &self,
+        client: &BaseConsumer<Contact>,
+        partitions: &BTreeSet<i32>,
+        which: At,
+    ) -> Option<BTreeMap<i32, i64>> {
+        let mut list = TopicPartitionList::with_capacity(partitions.len());
+        for partition in partitions {
+            list.add_partition_offset(&self.config.topic, *partition, which).ok()?;
+        }
+        let list = client.offsets_for_times(list, BATCH_TIMEOUT).ok()?;
+        let found = list.elements().into_iter().filter_map(|entry| match (entry.error(), entry.offset()) {
+            (Ok(()), At::Offset(offset)) => Some((entry.partition(), offset)),
+            _ => None,
+        });
+        Some(found.collect())
+    }
+
+    fn fetch_one(&self, partition: Partition) -> Result<Marks, String> {
+        let (client, topic) = (self.client()?, &self.config.topic);
+        client.fetch_watermarks(topic, signed(partition), TIMEOUT).map_err(|error| {
+            // librdkafka goes on asking a leader that died until it
+            // refreshes what it knows of the topic, every five minutes.
+            drop(client.fetch_metadata(Some(topic), TIMEOUT));
+            contact::serve(&client);
+            self.contact.explain(&error)
+        })
+    }
+}

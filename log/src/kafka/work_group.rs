@@ -1,0 +1,125 @@
+//! A consumer group that divides the log's partitions between readers doing the
+//! same work. No record is read through it and no offset is committed.
+//!
+//! Unlike [`super::Suggestions`], it is for work where overlap is harmless and a move
+//! is cheap. So it rebalances in one round, and a member keeps its partitions until
+//! it gets new ones.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use rdkafka::ClientContext;
+use rdkafka::client::OAuthToken;
+use rdkafka::config::RDKafkaLogLevel;
+use rdkafka::consumer::{BaseConsumer, Consumer, ConsumerContext, StreamConsumer};
+use rdkafka::error::{KafkaError, RDKafkaErrorCode};
+use rdkafka::topic_partition_list::TopicPartitionList;
+use rdkafka::types::RDKafkaRespErr;
+use tokio::sync::watch;
+use tracing::warn;
+
+use super::contact::{self, Contact};
+use super::{ConfigFault, KafkaConfig, suggest};
+use crate::Partition;
+
+/// A member that stops polling is expelled after its session timeout plus this.
+const POLL_GRACE: Duration = Duration::from_secs(10);
+
+/// What the group has given a member.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Assignment {
+    /// Nothing yet, or the member has lost contact with the group.
+    Unknown,
+    /// The account is not authorised to join the group.
+    Denied,
+    /// These partitions; possibly none, if there are more members than partitions.
+    Partitions(BTreeSet<Partition>),
+}
+
+/// Membership of the group. Dropping it leaves the group.
+pub struct WorkGroup {
+    /// None only while it is dropped.
+    consumer: Option<Arc<StreamConsumer<Listener>>>,
+    assignment: watch::Receiver<Assignment>,
+}
+
+impl WorkGroup {
+    /// Starts to join `group`, in the current tokio runtime.
+    pub fn join(config: &KafkaConfig, group: &str) -> Result<Self, ConfigFault> {
+        let mut settings = suggest::config(config);
+        settings
+            .set("group.id", group)
+            .set("partition.assignment.strategy", "roundrobin")
+            .set("max.poll.interval.ms", (config.owners_session + POLL_GRACE).as_millis().to_string());
+        let (sender, assignment) = watch::channel(Assignment::Unknown);
+        let listener = Listener { contact: Contact::new(&config.security), assignment: sender };
+        let consumer: Arc<StreamConsumer<Listener>> = config.make(&settings, listener)?;
+        consumer.subscribe(&[&config.topic]).map_err(|error| ConfigFault::of(&error))?;
+        Ok(Self { consumer: Some(consumer), assignment })
+    }
+
+    /// Waits for the next assignment; cancel safe. This is what polls the group, so
+    /// a member whose runtime hangs loses its partitions like one that died.
+    pub async fn changed(&mut self) -> Assignment {
+        while let Some(consumer) = &self.consumer {
+            tokio::select! {
+                _ = self.assignment.changed() => break,
+                // The listener has seen every error, and records are of no interest.
+                _ = consumer.recv() => {}
+            }
+        }
+        self.assignment.borrow_and_update().clone()
+    }
+}
+
+impl Drop for WorkGroup {
+    fn drop(&mut self) {
+        contact::drop_elsewhere(self.consumer.take());
+    }
+}
+
+struct Listener {
+    contact: Contact,
+    assignment: watch::Sender<Assignment>,
+}
+
+impl ClientContext for Listener {
+    const ENABLE_REFRESH_OAUTH_TOKEN: bool = true;
+
+    fn generate_oauth_token(&self, config: Option<&str>) -> Result<OAuthToken, Box<dyn std::error::Error>> {
+        self.contact.generate_oauth_token(config)
+    }
+
+    fn log(&self, level: RDKafkaLogLevel, facility: &str, line: &str) {
+        self.contact.log(level, facility, line);
+    }
+
+    fn error(&self, error: KafkaError, reason: &str) {
+        if error.rdkafka_error_code() == Some(RDKafkaErrorCode::GroupAuthorizationFailed) {
+            self.assignment.send_replace(Assignment::Denied);
+        } else {
+            self.contact.error(error, reason);
+        }
+    }
+}
+
+impl ConsumerContext for Listener {
+    fn rebalance(&self, consumer: &BaseConsumer<Self>, kind: RDKafkaRespErr, list: &mut TopicPartitionList) {
+        let acknowledged = if kind == RDKafkaRespErr::RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS {
+            let entries = list.elements();
+            let partitions = entries.iter().filter_map(|entry| Partition::try_from(entry.partition()).ok());
+            self.assignment.send_replace(Assignment::Partitions(partitions.collect()));
+            // The consumer itself takes none, so it never fetches.
+            consumer.assign(&TopicPartitionList::new())
+        } else {
+            if consumer.assignment_lost() {
+                self.assignment.send_replace(Assignment::Unknown);
+            }
+            consumer.unassign()
+        };
+        if let Err(error) = acknowledged {
+            warn!(%error, "cannot acknowledge a rebalance; the group will assign again");
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! Divides the partitions between projector instances.
+//!
+//! A consumer group assigns them. An instance without an assignment projects all of
+//! them: the checkpoint compare-and-set makes overlap harmless, whereas a partition
+//! that nobody projects is an outage.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use secrecy::ExposeSecret;
+use sha2::{Digest, Sha256};
+use tokio_util::sync::{CancellationToken, DropGuard};
+use tracing::{info, warn};
+use usher_events::formats;
+use usher_log::kafka::{Assignment, KafkaConfig, WorkGroup};
+use usher_log::{Log, Partition};
+use usher_projector::progress;
+use usher_projector::projection::Projections;
+use usher_projector::store::Store;
+
+use crate::config::Config;
+use crate::roles::health;
+
+/// Without an assignment for this long, an instance joins again with a new client,
+/// which has the current certificates.
+const REJOIN_AFTER: Duration = Duration::from_secs(60);
+
+/// The consumer group of the projectors that do the same work as this one.
+///
+/// Projectors that fill other stores from the same topic, say during a rebuild, must
+/// not share partitions with it: each store would get only some of them.
+pub(super) fn group_name(config: &Config) -> String {
+    let work = [
+        env!("CARGO_PKG_VERSION"),
+        &formats::NEWEST.to_string(),
+        &config.kafka.topic,
+        location(config.redis.url.expose_secret()),
+        &config.redis.prefix,
+        location(config.postgres.url.expose_secret()),
+        if config.webhooks.receivers.is_empty() { "" } else { "webhooks" },
+    ];
+    let digest = Sha256::digest(work.join("\n"));
+    let id = u32::from_be_bytes([digest[0], digest[1], digest[2], digest[3]]);
+    format!("{}{id:08x}", group_prefix(&config.kafka.group))
+}
+
+fn group_prefix(owners_group: &str) -> String {
+    format!("{owners_group}-projectors-")
+}
+
+/// The host, port and database in `url`, without anything that may hold a password.
+fn location(url: &str) -> &str {
+    let url = url.split_once('?').map_or(url, |(before, _)| before);
+    url.rsplit_once('@').or_else(|| url.split_once("://")).map_or(url, |(_, after)| after)
+}
+
+/// Keeps this instance's projections in line with its assignment.
+pub(super) struct Sharing<'a> {
+    kafka: &'a KafkaConfig,
+    projections: &'a Projections,
+    log: Arc<dyn Log>,
+    stores: Vec<Arc<dyn Store>>,
+    partitions: Option<BTreeSet<Partition>>,
+    /// Stops the task that records where the log ends.
+    recording_ends: Option<DropGuard>,
+    warned_of_denial: bool,
+}
+
+impl<'a> Sharing<'a> {
+    pub(super) fn new(
+        kafka: &'a KafkaConfig,
+        projections: &'a Projections,
+        log: Arc<dyn Log>,
+        stores: Vec<Arc<dyn Store>>,
+    ) -> Self {
+        Self {
+            kafka,
+            projections,
+            log,
+            stores,
+            partitions: None,
+            recording_ends: None,
+            warned_of_denial: false,
+        }
+    }
+
+    /// Takes part in `group`. Cancelling it leaves the group and keeps the partitions.
+    pub(super) async fn run(&mut self, group: &str) {
+        loop {
+            self.assign_all();
+            while self.is_stalled() {
+                tokio::time::sleep(health::LOOK_EVERY).await;
+            }
+            match WorkGroup::join(self.kafka, group) {
+                Ok(member) => self.follow(member, group).await,
+                Err(error) => {
+                    warn!(group, %error, "cannot join the projectors' group; projecting all partitions");
+                    tokio::time::sleep(REJOIN_AFTER).await;
+                }
+            }
+        }
+    }
+
+    /// Applies assignments until there is a reason to leave the group.
+    async fn follow(&mut self, mut member: WorkGroup, group: &str) {
+        let mut unassigned_since = Some(Instant::now());
+        while unassigned_since.is_none_or(|since| since.elapsed() < REJOIN_AFTER) {
+            // The store may be unreachable from this instance only.
+            if self.is_stalled() {
+                warn!(
+                    group,
+                    "a projection is stalled: leaving the group so that other instances can take over"
+                );
+                return;
+            }
+            let Ok(assignment) = tokio::time::timeout(health::LOOK_EVERY, member.changed()).await else {
+                continue;
+            };
+            if let Assignment::Partitions(partitions) = assignment {
+                (unassigned_since, self.warned_of_denial) = (None, false);
+                self.assign(partitions);
+                continue;
+            }
+            if assignment == Assignment::Denied && !std::mem::replace(&mut self.warned_of_denial, true) {
+                warn!(
+                    group,
+                    "not authorised to join the projectors' group, so every instance projects all partitions. \
+                     To share them, allow Read on groups with the prefix `{}` (MSK IAM: DescribeGroup and \
+                     AlterGroup); no restart is needed",
+                    group_prefix(&self.kafka.owners_group)
+                );
+            }
+            unassigned_since.get_or_insert_with(Instant::now);
+            self.assign_all();
+        }
+    }
+
+    fn is_stalled(&self) -> bool {
+        !self.projections.standing_still().is_empty()
+    }
+
+    fn assign_all(&mut self) {
+        self.assign((0..self.kafka.partitions).collect());
+    }
+
+    fn assign(&mut self, partitions: BTreeSet<Partition>) {
+        if self.partitions.as_ref() == Some(&partitions) {
+            return;
+        }
+        info!(?partitions, "this instance projects these partitions now");
+        self.projections.assign(&partitions);
+        #[allow(clippy::cast_precision_loss, reason = "a gauge")]
+        metrics::gauge!("usher_projector_partitions").set(partitions.len() as f64);
+        // The ends of all partitions are one write, so one instance does it for all.
+        if !partitions.contains(&0) {
+            self.recording_ends = None;
+        } else if self.recording_ends.is_none() {
+            let (log, stop) = (Arc::clone(&self.log), CancellationToken::new());
+            tokio::spawn(progress::keep_ends(log, self.kafka.partitions, self.stores.clone(), stop.clone()));
+            self.recording_ends = Some(stop.drop_guard());
+        }
+        self.partitions = Some(partitions);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn credentials_do_not_change_the_group() {
+        for url in [
+            "postgres://db:5432/usher",
+            "postgres://a:b@db:5432/usher",
+            "postgres://db:5432/usher?password=c",
+        ] {
+            assert_eq!(location(url), "db:5432/usher");
+        }
+    }
+}
