@@ -152,6 +152,10 @@ impl ClientContext for Contact {
 
     fn error(&self, fault: KafkaError, reason: &str) {
         let code = fault.rdkafka_error_code();
+        // Not an error: readers ask to be notified of it.
+        if code == Some(RDKafkaErrorCode::PartitionEOF) {
+            return;
+        }
         if matches!(code, Some(RDKafkaErrorCode::Authentication | RDKafkaErrorCode::SSL)) {
             self.0.security.refused();
         }
