@@ -12,8 +12,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The public keys of passes, as a JSON Web Key Set.
-         * @description A key is published long before it signs, and for a while after.
+         * Get the public keys that verify passes, as a JSON Web Key Set.
+         * @description A key is published well before it is first used for signing, and remains published for a while afterwards.
          */
         get: operations["key_set"];
         put?: never;
@@ -32,8 +32,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The public keys of receipts, as a JSON Web Key Set.
-         * @description They are none of the keys of passes, and stay published for good.
+         * Get the public keys that verify receipts, as a JSON Web Key Set.
+         * @description They are separate from the pass keys, and remain published indefinitely.
          */
         get: operations["receipt_keys"];
         put?: never;
@@ -51,7 +51,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Whose key this is, and what it may do. */
+        /** Get the calling API key's name and permissions. */
         get: operations["console"];
         put?: never;
         post?: never;
@@ -71,11 +71,10 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Hear the visitors whose heartbeats another instance collected.
-         * @description For instances among themselves: one that does not own an opening's
-         *     partition collects heartbeats for a moment and sends them on together.
-         *     Anyone may send some: each secret shows for itself who is there, and this
-         *     grants nothing that `presence` of that ticket does not. It is not sent on.
+         * Submit a batch of heartbeats collected by another instance.
+         * @description An instance that does not own an opening's partition buffers heartbeats briefly and forwards them in a batch.
+         *     Anyone can call this route: each heartbeat is authenticated by its own secret, and grants nothing beyond that
+         *     ticket's `presence` route. The batch is not forwarded again.
          */
         post: operations["hear_together"];
         delete?: never;
@@ -91,10 +90,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** All keys, with what they may do. */
+        /** List all API keys and their permissions. */
         get: operations["list_keys"];
         put?: never;
-        /** Makes a key. If the answer gets lost, withdraw it and make another. */
+        /** Create an API key. If the response is lost, revoke the key and create another. */
         post: operations["make_key"];
         delete?: never;
         options?: never;
@@ -112,7 +111,7 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Withdraws a key for good, also one of the settings. Safe to repeat. */
+        /** Permanently revoke an API key, including one from the settings. Safe to retry. */
         delete: operations["withdraw_key"];
         options?: never;
         head?: never;
@@ -127,10 +126,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The openings, by id.
-         * @description All but rehearsals, unless the question is narrower: a page that is for
-         *     visitors asks for `closed=false`. Pages of at most 100 begin behind an id, so
-         *     that what comes or closes meanwhile moves nothing between them.
+         * List openings, ordered by id.
+         * @description By default, all openings except rehearsals are returned. Pages for visitors should pass `closed=false`.
+         *     Pagination uses an id as the cursor, with at most 100 openings per page, so openings that are added or closed
+         *     meanwhile do not shift entries between pages.
          */
         get: operations["openings"];
         put?: never;
@@ -149,9 +148,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * An opening's status.
-         * @description The same bytes for everyone, so that a content network can answer for us.
-         *     A compact one stays small however many showings there are.
+         * Get an opening's status.
+         * @description The response is identical for all callers, so a CDN can cache it. The compact form stays small regardless of the
+         *     number of showings.
          */
         get: operations["status"];
         /** Schedule an opening. */
@@ -160,7 +159,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** Change title or times. */
+        /** Update an opening's title or times. */
         patch: operations["reschedule"];
         trace?: never;
     };
@@ -171,7 +170,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who did what when: the newest 200 acts of operators. */
+        /** List the latest 200 staff actions, with actor and time. */
         get: operations["acts"];
         put?: never;
         post?: never;
@@ -189,7 +188,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Admit by hand, ignoring the rate, never the capacity. */
+        /** Admit visitors manually, bypassing the admission rate but not the capacity. */
         put: operations["admit"];
         post?: never;
         delete?: never;
@@ -207,10 +206,9 @@ export interface paths {
         };
         get?: never;
         /**
-         * Bring the beacon's round.
-         * @description The draw is held with it at once. Only the round that was named when the
-         *     opening was scheduled is taken, and only with its signature, which anyone
-         *     can verify; so it does not matter who brings it.
+         * Submit the beacon round.
+         * @description The draw runs immediately. Only the round specified when the opening was scheduled is accepted, and only with
+         *     its publicly verifiable signature, so it does not matter who submits it.
          */
         put: operations["bring"];
         post?: never;
@@ -227,7 +225,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An opening's bookings, for its staff, its doors and its shop. */
+        /** List an opening's bookings, for staff, doors and the shop. */
         get: operations["bookings"];
         put?: never;
         post?: never;
@@ -244,28 +242,30 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A booking, by its id or by its reference. Others than its visitor, the merchant and the operator get a 404. */
+        /**
+         * Get a booking by id or reference.
+         * @description Callers other than its visitor, the merchant and the operator get 404.
+         */
         get: operations["booking"];
         /**
-         * Settle the payment of a hold: it is booked, or a refund is due.
-         * @description A payment is known by hold and reference and is settled once, for good;
-         *     any repeat, under any booking id, gets the same result. Visitors may where
-         *     the policy says that nothing is paid, operators for what the house holds.
-         *     What a visitor cannot book is refused, since no money is to go back.
+         * Settle a hold's payment, resulting in a booking or a refund due.
+         * @description A payment is identified by its hold and reference, and is settled exactly once. A retry gets the same result
+         *     under any booking id. Visitors can call this if the policy requires no payment, and operators for house holds. A
+         *     visitor's request that cannot be booked is refused, because there is nothing to refund.
          */
         put: operations["confirm"];
         post?: never;
         /**
-         * Cancel a booking; its seats are free again.
-         * @description Visitors may where the rules say so (`cancel_until_s`). What they paid is the
-         *     merchant's to pay back, who is told by webhook.
+         * Cancel a booking and free its seats.
+         * @description Visitors can cancel if the policy allows it (`cancel_until_s`). The merchant is notified by webhook and is
+         *     responsible for the refund.
          */
         delete: operations["cancel"];
         options?: never;
         head?: never;
         /**
-         * Move a booking to other seats of its showing.
-         * @description Its reference and its code for the door stay good, and the shop is told by webhook.
+         * Move a booking to other seats in the same showing.
+         * @description Its reference and door code remain valid. The shop is notified by webhook.
          */
         patch: operations["move_booking"];
         trace?: never;
@@ -280,10 +280,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Get the code to show at the door.
-         * @description It is signed, so that a door checks it without a network, by the keys at
-         *     `/.well-known/usher-receipts.json`. Whoever has it comes in: it is the visitor's to keep
-         *     and to hand on.
+         * Get a booking's door code.
+         * @description The code is signed, so a door can verify it offline with the keys at `/.well-known/usher-receipts.json`. It
+         *     admits whoever presents it, and the visitor can keep it or pass it on.
          */
         post: operations["code"];
         delete?: never;
@@ -318,10 +317,10 @@ export interface paths {
         };
         get?: never;
         /**
-         * Let a booking's guests in: once, whichever door they come to.
-         * @description A door that had no network tells later whom it let in, with `at`. That is written down
-         *     also where they were in before: more than one of `check_ins` means that a ticket was
-         *     used twice. A door that got no answer sends the same id again, with `at`.
+         * Check in a booking, once across all doors.
+         * @description An offline door uploads its check-ins later with `at`. These are recorded even if they are duplicates: more than
+         *     one entry in `check_ins` means that a ticket was used twice. A door that gets no response retries with the same
+         *     id and `at`.
          */
         put: operations["check_in"];
         post?: never;
@@ -340,7 +339,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Close for good; live holds may finish. */
+        /** Close the opening permanently. Active holds can still be completed. */
         post: operations["close"];
         delete?: never;
         options?: never;
@@ -358,9 +357,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Find a ticket again by its code.
-         * @description For the owner's other devices: the code is all that they need, in a link that they
-         *     sent themselves, or in the organiser's e-mail.
+         * Look up an admission ticket by its door code.
+         * @description Lets the owner open the ticket on another device. Only the code is required, e.g. from a link that they sent to
+         *     themselves or from the organiser's e-mail.
          */
         post: operations["coded"];
         delete?: never;
@@ -378,7 +377,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Take no new joins; who is in line is served. */
+        /** Stop accepting joins, and keep admitting visitors who are already queued. */
         post: operations["drain"];
         delete?: never;
         options?: never;
@@ -393,7 +392,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The draw's data. */
+        /** Get the draw's published data. */
         get: operations["draw"];
         put?: never;
         post?: never;
@@ -411,8 +410,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * All tickets of the cohort in ascending order, 32 raw bytes each.
-         * @description It never changes any more: who has it need not ask again.
+         * Get all tickets of the cohort in ascending order, 32 raw bytes each.
+         * @description The cohort is immutable and can be cached indefinitely.
          */
         get: operations["cohort"];
         put?: never;
@@ -431,8 +430,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * How visitors flow: counts since the opening was scheduled, joins and
-         *     admissions of the last minutes, and whom to judge estimates by.
+         * Get visitor flow statistics.
+         * @description Returns totals since the opening was scheduled, joins and admissions in the last few minutes, and a sample
+         *     visitor for measuring the accuracy of wait estimates.
          */
         get: operations["flow"];
         put?: never;
@@ -450,7 +450,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An opening's holds, for its staff and its shop. */
+        /** List an opening's holds, for staff and the shop. */
         get: operations["holds"];
         put?: never;
         post?: never;
@@ -467,11 +467,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A hold. Others than its visitor, the merchant and the operator get a 404. */
+        /**
+         * Get a hold.
+         * @description Callers other than its visitor, the merchant and the operator get 404.
+         */
         get: operations["read_hold"];
         /**
-         * Hold seats: all of them or none. An operator holds for the house: any free seats, its own
-         *     among them, without a visit.
+         * Hold seats atomically.
+         * @description Either all seats are held or none. An operator holds for the house, needs no visit, and can hold any free seats,
+         *     including house seats.
          */
         put: operations["hold"];
         post?: never;
@@ -480,8 +484,8 @@ export interface paths {
         options?: never;
         head?: never;
         /**
-         * Swap a hold's seats for others of the same showing, in one step: when one
-         *     of them is not free, the hold keeps the seats that it has.
+         * Swap a hold's seats atomically for others in the same showing.
+         * @description If any requested seat is unavailable, the hold keeps its current seats.
          */
         patch: operations["swap"];
         trace?: never;
@@ -495,8 +499,9 @@ export interface paths {
         };
         get?: never;
         /**
-         * Make a hold last longer, as often as the policy lets its visitor: all holds
-         *     together, also those that are over. The shop may do it for them.
+         * Extend a hold.
+         * @description The policy limits extensions per visitor across all holds, including those that have ended. The shop can extend
+         *     a hold on the visitor's behalf.
          */
         put: operations["extend"];
         post?: never;
@@ -515,14 +520,13 @@ export interface paths {
         };
         get?: never;
         /**
-         * Begin to pay for a hold: its seats stay as they are.
-         * @description Whoever sends somebody to a payment page sends this first, and takes the
-         *     sum from the answer's seats. They can be swapped again when the payment has
-         *     ended without money; the hold ends when it does.
+         * Start a payment, which locks the hold's seats against swaps.
+         * @description Call this before sending the visitor to a payment page, and calculate the total from the seats in the response.
+         *     If the payment fails, the seats can be swapped again. The hold can still expire.
          */
         put: operations["start"];
         post?: never;
-        /** A payment ended without money, and can bring none any more. */
+        /** Report that a payment has failed permanently. */
         delete: operations["end"];
         options?: never;
         head?: never;
@@ -537,7 +541,7 @@ export interface paths {
             cookie?: never;
         };
         get?: never;
-        /** Say something to everybody. */
+        /** Set the message shown to all visitors. */
         put: operations["set_message"];
         post?: never;
         delete?: never;
@@ -555,7 +559,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Stop admissions. */
+        /** Pause admissions. */
         post: operations["pause"];
         delete?: never;
         options?: never;
@@ -570,9 +574,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A hall: its seating plan, kinds of seats and prices. It never changes. */
+        /** Get a hall's seating plan, seat kinds and prices. Plans are immutable. */
         get: operations["plan"];
-        /** Add a plan. */
+        /** Add a seating plan. */
         put: operations["add_plan"];
         post?: never;
         delete?: never;
@@ -588,14 +592,14 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The rules in force. */
+        /** Get the current policy. */
         get: operations["policy"];
         put?: never;
         post?: never;
         delete?: never;
         options?: never;
         head?: never;
-        /** Change the rules by a JSON merge patch. */
+        /** Update the policy with a JSON merge patch. */
         patch: operations["change_policy"];
         trace?: never;
     };
@@ -606,7 +610,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An opening's refunds: each cancellation, and each payment that became no booking. */
+        /** List an opening's refunds: every cancellation, and every payment that booked nothing. */
         get: operations["refunds"];
         put?: never;
         post?: never;
@@ -625,8 +629,8 @@ export interface paths {
         };
         get?: never;
         /**
-         * Mark a refund as paid back.
-         * @description usher moves no money: this takes it off the list of what is due.
+         * Mark a refund as paid.
+         * @description usher does not transfer money. This only removes the refund from the list of refunds due.
          */
         put: operations["pay_back"];
         post?: never;
@@ -643,7 +647,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An opening's report: funnel, sell-through, revenue by category, no-shows and refusals. */
+        /** Get an opening's report: funnel, sell-through, revenue by category, no-shows and refusals. */
         get: operations["report"];
         put?: never;
         post?: never;
@@ -662,7 +666,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Go on with admissions. */
+        /** Resume admissions. */
         post: operations["resume"];
         delete?: never;
         options?: never;
@@ -678,9 +682,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Seats, revenue and guests by showing and category, for staff.
-         * @description Up to a second old, unless `after` asks for more. `sold` and `revenue` are those of the
-         *     analysts' `sales_v1`.
+         * Get seats, revenue and guests by showing and category, for staff.
+         * @description The data can be up to a second old, unless `after` requires newer data. `sold` and `revenue` match the analytics
+         *     view `sales_v1`.
          */
         get: operations["sales"];
         put?: never;
@@ -699,8 +703,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * An opening's showings, in the order in which they were added. They change
-         *     seldom: a compact status tells when.
+         * List an opening's showings, in the order they were added.
+         * @description They rarely change, and the compact status indicates when they do.
          */
         get: operations["showings"];
         put?: never;
@@ -721,7 +725,7 @@ export interface paths {
         get?: never;
         /**
          * Add a showing.
-         * @description It may have the id of one that was called off before anything was sold.
+         * @description It can reuse the id of a showing that was cancelled before its first booking.
          */
         put: operations["add_showing"];
         post?: never;
@@ -729,8 +733,8 @@ export interface paths {
         options?: never;
         head?: never;
         /**
-         * Correct a showing, postpone it, give it another hall, or call it off.
-         * @description Its id stays. Bookings are kept when it is postponed.
+         * Update, reschedule or cancel a showing, or change its hall.
+         * @description The id does not change. Rescheduling keeps the bookings.
          */
         patch: operations["change_showing"];
         trace?: never;
@@ -743,9 +747,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The seats of a showing; with `since`, those that changed after that
-         *     version, whichever it was: a seat keeps the version that changed it last,
-         *     so that no gap is too large. With `compact`, a letter for each seat.
+         * Get a showing's seats.
+         * @description With `since`, returns only the seats that changed after that version. Any earlier version works, because each
+         *     seat stores the version of its last change. With `compact`, returns one letter per seat.
          */
         get: operations["seats"];
         put?: never;
@@ -753,7 +757,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** Put seats of a showing on sale, or take free ones off it: all of them or none. */
+        /** Put a showing's seats on sale, or block free seats, atomically. */
         patch: operations["change_seats"];
         trace?: never;
     };
@@ -764,7 +768,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** A seat with its hold or booking and its history, for staff. */
+        /** Get a seat with its hold or booking and its history, for staff. */
         get: operations["seat"];
         put?: never;
         post?: never;
@@ -782,23 +786,22 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Where a ticket stands.
-         * @description The position is exact: how many present visitors are ahead, plus one. It
-         *     may rise when someone ahead comes back.
+         * Get a queue ticket's state and position.
+         * @description The position is exact: the number of present visitors ahead, plus one. It can increase when an away visitor
+         *     ahead returns.
          */
         get: operations["ticket"];
         /**
          * Join the queue.
-         * @description The ticket is the lower-case hexadecimal SHA-256 of the visitor's secret
-         *     of 32 random bytes. The same ticket again answers with what it is now.
+         * @description The ticket is the lower-case hexadecimal SHA-256 of the visitor's secret of 32 random bytes. Joining again with
+         *     the same ticket returns its current state.
          *
-         *     Where the policy asks for claims, each person has one place: another ticket
-         *     with a claim of the same person takes the place over, number and all, and
-         *     the earlier ticket has left.
+         *     If the policy requires claims, each person has one place. A new ticket with a claim for the same person takes
+         *     over the place and its number, and the earlier ticket is marked as left.
          */
         put: operations["join"];
         post?: never;
-        /** Leave for good. */
+        /** Leave the queue permanently. */
         delete: operations["leave"];
         options?: never;
         head?: never;
@@ -815,13 +818,13 @@ export interface paths {
         get?: never;
         /**
          * Enter the seat window.
-         * @description The pass shows a booking site that the visitor is inside; it is good for a
-         *     minute at most and never beyond the visit, and asking again while inside
-         *     gives a fresh one. Sites check it by the keys at `/.well-known/jwks.json`.
+         * @description The pass proves to a booking site that the visitor is inside. It is valid for at most a minute, and never beyond
+         *     the visit. Repeat the request while inside to get a new pass. Sites verify it with the keys at
+         *     `/.well-known/jwks.json`.
          */
         put: operations["enter"];
         post?: never;
-        /** Leave the seat window; live holds are released. */
+        /** Leave the seat window and release active holds. */
         delete: operations["leave_window"];
         options?: never;
         head?: never;
@@ -836,10 +839,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What happened to a visitor, and meanwhile to all who wait.
-         * @description For the visitor and for staff. Nobody is called while somebody with a smaller
-         *     number waits and is there: who was not called yet sees here why. `usher audit why`
-         *     tells the same from the log itself.
+         * Get a visitor's history, including events that affected the whole queue.
+         * @description Available to the visitor and to staff. Nobody is admitted while a present visitor with a lower number is
+         *     waiting, and the history shows why a visitor has not been admitted yet. `usher audit why` gives the same
+         *     information directly from the log.
          */
         get: operations["history"];
         put?: never;
@@ -860,14 +863,14 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Say that the visitor is there.
-         * @description To be said again after `next_in_s` seconds, which grow with the distance
-         *     to the front. Who is silent three times as long, and at most the policy's
-         *     `away_after_s`, is away: skipped at admissions, with the place kept. Who
-         *     was away is back in their old place a moment after they are heard of; the
-         *     answer says `away` once more, and to come again soon. Joining and every
-         *     command with the visitor's secret count, too. It is no command: it needs no
-         *     key and may be repeated.
+         * Send a heartbeat.
+         * @description Send the next one after `next_in_s` seconds; the interval grows with the distance from the front. After three
+         *     intervals without a heartbeat, or the policy's `away_after_s` if that is shorter, the visitor is marked away:
+         *     skipped for admission, but keeping their place. An away visitor returns to that place shortly after a heartbeat,
+         *     whose response still says `away` and gives a short interval.
+         *
+         *     Joining, and every command with the visitor's secret, also count as heartbeats. A heartbeat is not a command: it
+         *     needs no idempotency key and is safe to repeat.
          */
         post: operations["presence"];
         delete?: never;
@@ -883,7 +886,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Proofs that a ticket was in the cohort, and where it was drawn. */
+        /** Get proofs of a ticket's inclusion in the cohort and of its drawn position. */
         get: operations["proof"];
         put?: never;
         post?: never;
@@ -903,11 +906,10 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Get a receipt of the place in line.
-         * @description It names the ticket, its number, and the chain value of the opening's log: whoever
-         *     keeps it can show later that the log was changed (`usher audit receipt`). It opens
-         *     nothing and may be shown to anybody. A page asks for it once it has a ticket, and not
-         *     while everybody joins.
+         * Get a receipt for a place in the queue.
+         * @description The receipt contains the ticket, its number and the hash chain value of the opening's log. Its holder can later
+         *     prove that the log was altered (`usher audit receipt`). It grants no access and is safe to share. Clients should
+         *     request it once they have a ticket, but not during the peak of joins.
          */
         post: operations["receipt"];
         delete?: never;
@@ -924,17 +926,18 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What changes, as server-sent events.
-         * @description `status`: the opening's status as `GET /v1/openings/{opening}` shows it, at
-         *     once and then when it changes, at most once a second. With `compact` it is the
-         *     compact one: with hundreds of showings a fortieth of the bytes. With `showing`,
-         *     `seats`: what `.../seats?since=` shows; the first one has no changes and
-         *     tells the version that all others follow. Take one whose `since` is at or
-         *     before your version, ignore one whose `version` is not after it, and ask
-         *     with `?since=` when one is missing. `reset`: what was missed is not kept;
-         *     ask for the seats again. Every event has an id, and `Last-Event-ID` resumes
-         *     on any instance. `beat`, without an id, comes when there was nothing else for
-         *     15 seconds.
+         * Stream updates as server-sent events.
+         * @description * `status`: the same body as `GET /v1/openings/{opening}`, sent on connection and on each change, at most once a
+         *       second. `compact` selects the compact form, which is a fortieth of the size with hundreds of showings.
+         *     * `seats` (with `showing`): the same body as `.../seats?since=`. The first event has no changes and gives the
+         *       base version. Apply an event whose `since` is at or before your version, ignore one whose `version` is not
+         *       after it, and fetch `?since=` if there is a gap.
+         *     * `reset`: the missed events are no longer available. Fetch the seats again.
+         *     * `beat`: a keep-alive without an id, sent after 15 seconds without another event.
+         *
+         *     All other events have an id, and `Last-Event-ID` resumes the stream on any instance.
+         *
+         *     A stream opened while the booking view is down has no `seats` events. It ends when the view is back: reconnect.
          */
         get: operations["updates"];
         put?: never;
@@ -952,7 +955,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** How far each view of an opening is behind the log. */
+        /** Get the lag of each of an opening's views behind the log. */
         get: operations["views"];
         put?: never;
         post?: never;
@@ -969,7 +972,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** An opening's visitors. A place that was taken over with another ticket is listed once. */
+        /** List an opening's visitors. A place that another ticket took over is listed once. */
         get: operations["visitors"];
         put?: never;
         post?: never;
@@ -986,7 +989,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** What waits to be told of an opening, and what is not told any more. */
+        /** List an opening's pending webhooks and dead letters. */
         get: operations["webhooks"];
         put?: never;
         post?: never;
@@ -1006,8 +1009,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Sends a receiver's dead letters of an opening again, in their order, before what waits. Safe to repeat; a body
-         *     is not needed, nor an `Idempotency-Key`.
+         * Redrive a receiver's dead letters for an opening.
+         * @description They are resent in order, before pending webhooks. Safe to retry; needs no body or `Idempotency-Key`.
          */
         post: operations["redrive"];
         delete?: never;
@@ -1025,7 +1028,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Says what is understood of a plan and its prices, or all that is wrong. Changes nothing. */
+        /** Validate a plan and its prices, returning the parsed result or all errors. Changes nothing. */
         post: operations["check_plan"];
         delete?: never;
         options?: never;
@@ -1042,7 +1045,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Plays an opening that is not scheduled yet, apart from all real ones. Ending the request ends it. */
+        /** Rehearse a draft opening, isolated from real openings. Aborting the request stops the rehearsal. */
         post: operations["rehearse"];
         delete?: never;
         options?: never;
@@ -1057,10 +1060,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Rate, errors and latency of the instance that answers, and what is wrong with it. */
+        /** Get the responding instance's request rate, errors, latency and health problems. */
         get: operations["vitals"];
         put?: never;
-        /** The same by a method that a balancer takes to an instance of `command`. Changes nothing. */
+        /** Get the same figures by POST, which a load balancer routes to a `command` instance. Changes nothing. */
         post: operations["vitals_of_commands"];
         delete?: never;
         options?: never;
@@ -1072,16 +1075,16 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        /** @description One act of an operator. */
+        /** @description A staff action. */
         ActDocument: {
             /**
              * Format: date-time
-             * @description When.
+             * @description Time of the action.
              * @example 2026-03-01T11:02:00Z
              */
             at: string;
             /**
-             * @description What a person would ask next; may be empty.
+             * @description Human-readable details; may be empty.
              * @example capacity 300
              */
             detail: string;
@@ -1096,13 +1099,13 @@ export interface components {
              */
             who: string;
         };
-        /** @description What operators did, newest first. */
+        /** @description Staff actions, newest first. */
         ActsDocument: {
             acts: components["schemas"]["ActDocument"][];
             /** @example 3.1042 */
             as_of: string;
         };
-        /** @description How many were admitted. */
+        /** @description The result of a manual admission. */
         AdmissionAnswer: {
             /** Format: uuid */
             admission: string;
@@ -1115,12 +1118,12 @@ export interface components {
             count: number;
             /**
              * Format: int32
-             * @description The greatest number admitted so far.
+             * @description The highest number admitted so far.
              * @example 1250
              */
             serving_number: number;
         };
-        /** @description How many to admit. */
+        /** @description The number of visitors to admit. */
         AdmissionBody: {
             /**
              * Format: int32
@@ -1129,61 +1132,60 @@ export interface components {
              */
             count: number;
         };
-        /** @description What an amount is with one decimal mark. */
+        /** @description An amount as interpreted with one decimal separator. */
         AmountReading: {
             decimal: components["schemas"]["DecimalMark"];
             price: components["schemas"]["Price"];
         };
-        /** @description The public randomness that the draw waits for. */
+        /** @description The public randomness beacon that the draw waits for. */
         BeaconDocument: {
             /**
-             * @description SHA-256 of the signature: what the draw takes.
+             * @description SHA-256 of the signature, used as input to the draw.
              * @example null
              */
             randomness: string | null;
             /**
              * Format: int64
-             * @description The round whose value is taken, and no other.
+             * @description The only round that the draw accepts.
              * @example 15750000
              */
             round: number;
             /**
              * Format: date-time
-             * @description When that round comes out.
+             * @description When the round is published.
              * @example 2026-03-01T11:00:09Z
              */
             round_at: string;
             /**
-             * @description What the round came out as, verified; in hexadecimal.
+             * @description The round's verified signature, in hexadecimal.
              * @example null
              */
             signature: string | null;
             /** @example drand-quicknet */
             source: string;
         };
-        /** @description Seats by what they should be. */
+        /** @description Criteria for best-seat selection. */
         BestBody: {
             /**
-             * @description All of them in this category; none: in any.
+             * @description Price category of all seats. If omitted, any category is allowed.
              * @example Prime
              */
             category?: string | null;
             /**
              * Format: int32
-             * @description How many.
+             * @description Number of seats.
              * @example 2
              */
             count: number;
             /**
-             * @description How far they may be from what people like: `nothing` (the default) is
-             *     side by side in one row with no single free seat left beside them;
-             *     `single` lets one be left; `split` lets them be in two neighbouring
-             *     rows, too, one part behind the other.
+             * @description Which constraints to relax. `nothing` (the default) requires adjacent seats in one row that leave no
+             *     isolated free seat. `single` allows an isolated seat. `split` also allows two neighbouring rows, with one
+             *     group behind the other.
              * @example nothing
              */
             relax?: string;
         };
-        /** @description A booking as it is now. */
+        /** @description A booking's current state. */
         BookingAnswer: {
             /** @example 3.1042 */
             as_of: string;
@@ -1191,12 +1193,12 @@ export interface components {
             booking: string;
             /** Format: uuid */
             hold: string;
-            /** @description Whether the payment came after the hold's end. */
+            /** @description Whether the payment arrived after the hold expired. */
             late: boolean;
             /** @example payment-4711 */
             payment_reference: string;
             /**
-             * @description What people call them, and what each costs.
+             * @description Each seat's label and price.
              * @example [
              *       {
              *         "category": "Prime",
@@ -1213,12 +1215,12 @@ export interface components {
              */
             places: components["schemas"]["Place"][];
             /**
-             * @description What people read out, with a check letter; unique in the opening.
+             * @description Human-readable booking reference, with a check letter; unique within the opening.
              * @example K7M-4QXA
              */
             reference: string | null;
             /**
-             * @description Those that are still booked.
+             * @description The seats that are still booked.
              * @example [
              *       "G7",
              *       "G8"
@@ -1233,22 +1235,21 @@ export interface components {
              */
             state: string;
         };
-        /** @description Which hold was paid for, and by which payment. */
+        /** @description The hold to book, and its payment. */
         BookingBody: {
             /**
              * Format: uuid
-             * @description The hold.
+             * @description Hold id.
              */
             hold: string;
             /**
-             * @description The merchant's payment, opaque: up to 255 printable characters.
+             * @description The merchant's opaque payment reference: up to 255 printable characters.
              * @example payment-4711
              */
             payment_reference: string;
             /**
-             * @description What was paid for, by `seat_guid`. If the hold has other seats by then,
-             *     a refund is due; without this, whatever it has is booked, and where the
-             *     opening's rules have `booking_names_seats`, nothing.
+             * @description The seats that were paid for, by `seat_guid`. If the hold's seats differ, a refund is due. If omitted, the
+             *     hold's current seats are booked. Required if the policy sets `booking_names_seats`.
              * @example [
              *       "G7",
              *       "G8"
@@ -1256,32 +1257,32 @@ export interface components {
              */
             seats?: string[] | null;
         };
-        /** @description A booking as it is now. */
+        /** @description A booking's current state. */
         BookingDocument: {
             /** @example 3.1042 */
             as_of: string;
             /** Format: uuid */
             booking: string;
-            /** @description When its guests came in, once they have. */
+            /** @description The booking's check-ins, if any. */
             check_ins?: components["schemas"]["CameInDocument"][];
             /**
              * Format: uuid
-             * @description The hold that became it.
+             * @description The hold that was booked.
              */
             hold: string;
-            /** @description Whether the payment came after the hold's end. */
+            /** @description Whether the payment arrived after the hold expired. */
             late: boolean;
             /** @example payment-4711 */
             payment_reference: string;
-            /** @description What people call them, and what each costs. */
+            /** @description Each seat's label and price. */
             places: components["schemas"]["Place"][];
             /**
-             * @description What people read out, with a check letter; unique in the opening.
+             * @description Human-readable booking reference, with a check letter; unique within the opening.
              * @example K7M-4QXA
              */
             reference: string | null;
             /**
-             * @description Those that are still booked.
+             * @description The seats that are still booked.
              * @example [
              *       "G7",
              *       "G8"
@@ -1302,17 +1303,17 @@ export interface components {
             as_of: string;
             bookings: components["schemas"]["ListedBooking"][];
             /**
-             * @description The `cursor` of the next page; null after the last.
+             * @description The `cursor` of the next page; null on the last page.
              * @example null
              */
             next: string | null;
             /**
              * Format: int64
-             * @description On the first page alone: how many all pages have.
+             * @description Total number of rows across all pages. Only on the first page.
              */
             total?: number | null;
         };
-        /** @description What happened in some seconds. */
+        /** @description Counts for one time bucket. */
         BucketDocument: {
             /**
              * Format: int32
@@ -1330,7 +1331,7 @@ export interface components {
              */
             starts_at: string;
         };
-        /** @description The guests of a booking came in. */
+        /** @description A check-in. */
         CameInDocument: {
             /**
              * Format: date-time
@@ -1343,12 +1344,12 @@ export interface components {
         /** @description The seats of one price category. */
         CategoryFigures: components["schemas"]["Figures"] & {
             /**
-             * @description Empty where the plan names none.
+             * @description Empty if the plan specifies no category.
              * @example Prime
              */
             category: string;
         };
-        /** @description When and where guests came in. */
+        /** @description The time and door of a check-in. */
         CheckInAnswer: {
             /**
              * Format: date-time
@@ -1358,70 +1359,70 @@ export interface components {
             /** @example North */
             door: string;
         };
-        /** @description Who stands at which door. */
+        /** @description The booking to check in, and the door. */
         CheckInBody: {
             /**
              * Format: date-time
-             * @description When a door without a network let them in.
+             * @description When an offline door checked the guests in.
              */
             at?: string | null;
             /** @description The ticket's signed code. */
             code?: string | null;
-            /** @description What the door is called; without it, as its key is. */
+            /** @description Door name. Defaults to the API key's name. */
             door?: string | null;
-            /** @description Or the booking's reference as people type it; its id where it has none. */
+            /** @description Instead of a code: the booking reference as typed by a user, or the booking id if it has no reference. */
             reference?: string | null;
-            /** @description The showing that this door is for; without it, any. */
+            /** @description The showing that this door admits to. If omitted, any showing is accepted. */
             showing?: string | null;
         };
         /**
-         * @description Which of the two files.
+         * @description The file that contains the error.
          * @enum {string}
          */
         CheckedFile: "plan" | "prices";
-        /** @description What to show at the door. */
+        /** @description A booking's door code. */
         CodeAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /**
-             * @description A JWT that names the showing, the booking's reference and its seats.
+             * @description A JWT containing the showing, the booking reference and the seats.
              * @example eyJ0eXAiOiJ1c2hlci1ib29raW5nK2p3dCIsImFsZyI6IkVkRFNBIn0...
              */
             code: string;
             /**
-             * @description The same as a QR code: its dark modules as an SVG path, to be stroked one unit wide.
+             * @description The code as a QR code: an SVG path of its dark modules, to be drawn with a stroke width of one unit.
              * @example M0 0.5h7M8 0.5h1M11 0.5h3
              */
             qr: string;
             /**
-             * @description How many modules wide and high it is, without the quiet zone around it.
+             * @description Width and height of the QR code in modules, excluding the quiet zone.
              * @example 61
              */
             qr_size: number;
         };
-        /** @description A code that was kept, or sent to another device. */
+        /** @description A door code that was saved or sent to another device. */
         CodeBody: {
             /**
-             * @description As it was answered.
+             * @description The code, exactly as issued.
              * @example eyJ0eXAiOiJ1c2hlci1ib29raW5nK2p3dCIsImFsZyI6IkVkRFNBIn0...
              */
             code: string;
         };
-        /** @description What a code is for. */
+        /** @description The booking that a door code belongs to. */
         CodedAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /** Format: uuid */
             booking: string;
             /**
-             * @description The code as a QR code, as it is answered to who booked.
+             * @description The QR code, as returned to the visitor who booked.
              * @example M0 0.5h7M8 0.5h1M11 0.5h3
              */
             qr: string;
             /** @example 61 */
             qr_size: number;
             /**
-             * @description What people read out.
+             * @description Human-readable booking reference.
              * @example K7M-4QXA
              */
             reference: string | null;
@@ -1435,17 +1436,17 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
         };
-        /** @description Whose key this is. */
+        /** @description The calling API key. */
         ConsoleDocument: {
-            /** @description What it may do. */
+            /** @description The key's permissions. */
             may: components["schemas"]["Right"][];
             /**
-             * @description The name of the key, as acts name it.
+             * @description Key name, as recorded in staff actions.
              * @example box-office
              */
             name: string;
             /**
-             * @description Only in openings whose ids begin with one of these; empty: in all.
+             * @description Opening id prefixes that the key is restricted to; empty if unrestricted.
              * @example [
              *       "concert-"
              *     ]
@@ -1454,33 +1455,33 @@ export interface components {
             role: components["schemas"]["Role"];
         };
         /**
-         * @description What stands before the cents.
+         * @description Decimal separator.
          * @enum {string}
          */
         DecimalMark: "comma" | "point";
-        /** @description Who is expected at the doors, and who came. */
+        /** @description Expected and actual attendance. */
         DoorFigures: {
             /**
              * Format: int64
-             * @description Those that are not cancelled.
+             * @description Number of bookings, excluding cancelled ones.
              * @example 104
              */
             bookings: number;
             /**
              * Format: int64
-             * @description Of these: whose guests came in.
+             * @description Number of those bookings that are checked in.
              * @example 100
              */
             checked_in: number;
             /**
              * Format: int64
-             * @description Their seats.
+             * @description Number of seats in checked-in bookings.
              * @example 228
              */
             guests_in: number;
             /**
              * Format: int64
-             * @description Booked seats that are not checked in, of showings where somebody is; null: there is no such showing.
+             * @description Booked seats that are not checked in, for showings with at least one check-in; null if no showing has one.
              * @example 8
              */
             no_shows: number | null;
@@ -1491,29 +1492,29 @@ export interface components {
              */
             twice: number;
         };
-        /** @description The draw's data; hashes are lower-case hex, and null before they exist. */
+        /** @description The draw's published data. Hashes are lower-case hexadecimal, and null until available. */
         DrawDocument: {
             /** @example 3.1042 */
             as_of: string;
             beacon: components["schemas"]["BeaconDocument"] | null;
             /**
-             * @description Over the cohort in ascending order, by RFC 6962.
+             * @description RFC 6962 Merkle root of the cohort in ascending order.
              * @example null
              */
             cohort_root: string | null;
             /**
              * Format: int32
-             * @description How many are in the cohort.
+             * @description Number of tickets in the cohort.
              * @example null
              */
             count: number | null;
             /**
-             * @description Which of the operator's keys the seed derives from.
+             * @description Id of the operator's draw key from which the seed is derived.
              * @example 2026-a
              */
             draw_key_id: string;
             /**
-             * @description Over the cohort in drawn order.
+             * @description Merkle root of the cohort in drawn order.
              * @example null
              */
             order_root: string | null;
@@ -1525,26 +1526,25 @@ export interface components {
              */
             seed_commitment: string;
         };
-        /** @description A visit of the seat window. */
+        /** @description A visit to the seat window. */
         EntryAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /**
              * Format: date-time
-             * @description Until when; later while a hold lasts longer. None once the visit is over.
+             * @description The visit's deadline, extended while a hold lasts longer. Null once the visit has ended.
              * @example 2026-03-01T11:20:00Z
              */
             leave_by: string | null;
             /**
              * Format: int32
-             * @description The most seats that the visitor may hold and have booked.
+             * @description Maximum number of held and booked seats for the visitor.
              * @example 4
              */
             max_seats: number;
             /**
-             * @description Shows a booking site that the visitor is inside, for a minute at most:
-             *     a JWT with `iss`, `aud` (the opening), `sub` (the ticket), `max_seats`,
-             *     `iat`, `exp` and `jti`. Only when entering.
+             * @description Proves to a booking site that the visitor is inside, for at most a minute: a JWT with `iss`, `aud` (the
+             *     opening), `sub` (the ticket), `max_seats`, `iat`, `exp` and `jti`. Returned only on entry.
              * @example eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjYtYSJ9.eyJpc3Mi...
              */
             pass?: string | null;
@@ -1554,45 +1554,44 @@ export interface components {
             ticket: string;
         };
         /**
-         * @description What estimates are made of.
+         * @description Inputs for wait estimates.
          *
-         *     Somebody with `n` present visitors ahead is admitted after about
-         *     `(n + 1) / per_minute` minutes.
+         *     A visitor with `n` present visitors ahead is admitted after about `(n + 1) / per_minute` minutes.
          */
         Estimate: {
             /**
              * Format: int32
-             * @description Admissions in that time.
+             * @description Admissions in that period.
              * @example 2950
              */
             admitted: number;
             /**
-             * @description `measured`: the admissions of the last minutes; `policy`: what the
-             *     rules allow, as long as too few are measured.
+             * @description `measured`: based on admissions in the last few minutes. `policy`: based on what the policy allows, until
+             *     enough admissions have been measured.
              * @example measured
              */
             basis: string;
             /**
              * Format: double
-             * @description The same if it goes as fast; null: nothing limits it.
+             * @description Upper bound of the rate; null if unbounded.
              * @example 635.7
              */
             fastest_per_minute: number | null;
             /**
              * Format: int32
-             * @description How long was measured, in seconds.
+             * @description Length of the measurement period in seconds.
              * @example 290
              */
             measured_s: number;
             /**
              * Format: double
-             * @description Admissions a minute.
+             * @description Admissions per minute.
              * @example 610.3
              */
             per_minute: number;
             /**
              * Format: double
-             * @description The same if it goes as slowly as what was measured varies.
+             * @description Lower bound of the rate, given the measured variation.
              * @example 585
              */
             slowest_per_minute: number;
@@ -1601,35 +1600,34 @@ export interface components {
         Eta: {
             /**
              * Format: date-time
-             * @description If it goes as fast as that pace varies.
+             * @description Earliest estimate, given the variation in that rate.
              * @example 2026-03-01T11:18:30Z
              */
             early: string;
             /**
              * Format: date-time
-             * @description At the pace of the last minutes.
+             * @description Estimate at the admission rate of the last few minutes.
              * @example 2026-03-01T11:20:00Z
              */
             expected: string;
             /**
              * Format: date-time
-             * @description If it goes as slowly; not after the opening closes, unless it is
-             *     expected to be later.
+             * @description Latest estimate. Capped at the opening's closing time, unless the expected time is later.
              * @example 2026-03-01T11:22:10Z
              */
             late: string;
         };
-        /** @description Seats by what they are: all of them are free, kept, held, booked or blocked. */
+        /** @description Seat counts by state. Every seat is free, kept, held, booked or blocked. */
         Figures: {
             /**
              * Format: int64
-             * @description With those that would be free, had their showing not been called off.
+             * @description Includes the otherwise free seats of cancelled showings.
              * @example 2
              */
             blocked: number;
             /**
              * Format: int64
-             * @description By visitors or by the house.
+             * @description Booked by visitors or by the house.
              * @example 236
              */
             booked: number;
@@ -1650,15 +1648,15 @@ export interface components {
              * @example 2
              */
             house_booked: number;
-            /** @description Their list prices: whether somebody paid them is not known here. */
+            /** @description Total list price of the seats booked by staff. usher does not know whether they were paid for. */
             house_value: components["schemas"]["Price"][];
             /**
              * Format: int64
-             * @description Free, but the house's.
+             * @description Free, but reserved for the house.
              * @example 4
              */
             kept: number;
-            /** @description Their list prices, by currency. */
+            /** @description Total list price of the seats booked by visitors, by currency. */
             revenue: components["schemas"]["Price"][];
             /**
              * Format: int64
@@ -1667,28 +1665,28 @@ export interface components {
              */
             sold: number;
         };
-        /** @description What is wrong, and where. */
+        /** @description A validation error and its location. */
         FileFault: {
             file: components["schemas"]["CheckedFile"];
             kind: components["schemas"]["FileFaultKind"];
-            /** @description Where in the table, from 1. */
+            /** @description Line number in the price table, from 1. */
             line?: number | null;
-            /** @description Where in the plan. */
+            /** @description Path within the plan. */
             path?: string | null;
             problem: string;
-            /** @description What an ambiguous amount may mean. */
+            /** @description Possible interpretations of an ambiguous amount. */
             readings?: components["schemas"]["AmountReading"][];
         };
         /**
-         * @description What sort of fault it is.
+         * @description Error type.
          * @enum {string}
          */
         FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous";
-        /** @description How visitors flow through an opening. */
+        /** @description An opening's visitor flow statistics. */
         FlowDocument: {
             /**
              * Format: int32
-             * @description All admissions, also the second ones of who had missed the first.
+             * @description Total admissions, including repeat admissions after a miss.
              * @example 1310
              */
             admitted: number;
@@ -1696,33 +1694,33 @@ export interface components {
             as_of: string;
             /**
              * Format: int32
-             * @description How long a bucket is, in seconds.
+             * @description Bucket length in seconds.
              * @example 10
              */
             bucket_s: number;
-            /** @description The last five minutes, oldest first; the last bucket is not over yet. */
+            /** @description The last five minutes, oldest first. The last bucket is incomplete. */
             buckets: components["schemas"]["BucketDocument"][];
             /**
              * Format: int32
-             * @description Who ever entered the seat window.
+             * @description Total number of visitors who entered the seat window.
              * @example 1188
              */
             entered: number;
             /**
              * Format: int32
-             * @description Who ever joined.
+             * @description Total number of visitors who joined.
              * @example 10160
              */
             joined: number;
             /**
              * Format: int32
-             * @description Admissions that were missed.
+             * @description Number of missed admissions.
              * @example 70
              */
             missed: number;
             watched: components["schemas"]["WatchedDocument"] | null;
         };
-        /** @description How many places in line got how far, as in `funnel_v1`. */
+        /** @description Number of queue places that reached each stage, as in `funnel_v1`. */
         Funnel: {
             /**
              * Format: int64
@@ -1731,7 +1729,7 @@ export interface components {
             admitted: number;
             /**
              * Format: int64
-             * @description Cancelled later or not.
+             * @description Includes bookings that were later cancelled.
              * @example 457
              */
             booked: number;
@@ -1751,14 +1749,14 @@ export interface components {
              */
             joined: number;
         };
-        /** @description A booking as a door sees it. */
+        /** @description A booking's check-in details. */
         GuestsAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /** Format: uuid */
             booking: string;
             /**
-             * @description Each time that its guests came in.
+             * @description Every check-in of this booking.
              * @example [
              *       {
              *         "at": "2026-03-02T09:41:00Z",
@@ -1768,7 +1766,7 @@ export interface components {
              */
             check_ins: components["schemas"]["CheckInAnswer"][];
             /**
-             * @description What people call them.
+             * @description Seat labels.
              * @example [
              *       {
              *         "category": "",
@@ -1784,7 +1782,7 @@ export interface components {
             /** @example K7M-4QXA */
             reference: string | null;
             /**
-             * @description As they are now, which after a move are not those on the ticket.
+             * @description The current seats. After a move, they differ from those on the admission ticket.
              * @example [
              *       "G7",
              *       "G8"
@@ -1794,45 +1792,45 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
         };
-        /** @description Something that happened. */
+        /** @description An event in a visitor's history. */
         HappenedDocument: {
             /**
              * Format: date-time
              * @example 2026-03-01T11:04:20Z
              */
             at: string;
-            /** @description Where the guests came in. */
+            /** @description The door at which the guests checked in. */
             door?: string | null;
             /**
-             * @description The event's type, as `docs/log.md` lists them.
+             * @description Event type, as listed in `docs/log.md`.
              * @example VisitorsAdmitted
              */
             event: string;
             /**
              * Format: int32
-             * @description The number that it had.
+             * @description The ticket's number at the time.
              */
             number?: number | null;
             /**
-             * @description Where the log says so.
+             * @description Position of the record in the log.
              * @example 3.1041
              */
             record: string;
-            /** @description What people read out of the booking. */
+            /** @description Human-readable booking reference. */
             reference?: string | null;
-            /** @description Why money has to go back. */
+            /** @description Reason why a refund is due. */
             refund?: string | null;
-            /** @description The seats that it is about. */
+            /** @description The affected seats. */
             seats?: components["schemas"]["ShowingSeats"][];
-            /** @description What the ticket was then, where the event's type leaves it open. */
+            /** @description The ticket's state at the time, if the event type does not imply it. */
             state?: string | null;
             /**
              * Format: date-time
-             * @description Until when to come in, to leave, or to pay.
+             * @description Deadline to enter, leave or pay.
              */
             until?: string | null;
         };
-        /** @description What became of one of them. */
+        /** @description The result of one heartbeat. */
         HeardAnswer: {
             /** @example 3.1042 */
             as_of?: string | null;
@@ -1843,14 +1841,14 @@ export interface components {
             heard: string;
             /**
              * Format: int32
-             * @description In how many seconds to say it again.
+             * @description Seconds until the next heartbeat is due.
              * @example 40
              */
             next_in_s?: number | null;
             /** @example waiting */
             state?: string | null;
         };
-        /** @description What became of heartbeats that came together. */
+        /** @description The results of a batch of heartbeats. */
         HeardTogetherAnswer: {
             /**
              * @example [
@@ -1868,7 +1866,7 @@ export interface components {
              */
             answers: components["schemas"]["HeardAnswer"][];
         };
-        /** @description A heartbeat as it is passed on, with what its visitor showed. */
+        /** @description A forwarded heartbeat, with the visitor's credentials. */
         Heartbeat: {
             /** @example concert-2026 */
             opening: string;
@@ -1878,7 +1876,7 @@ export interface components {
              */
             secret: string;
         };
-        /** @description Heartbeats that come together. */
+        /** @description A batch of heartbeats. */
         Heartbeats: {
             /**
              * @description At most 256.
@@ -1891,40 +1889,40 @@ export interface components {
              */
             heartbeats: components["schemas"]["Heartbeat"][];
         };
-        /** @description Joins were refused because they share the address of what seems a proxy: see `limits.trusted_proxies`. */
+        /** @description Joins were rate limited because they share the address of a suspected proxy. See `limits.trusted_proxies`. */
         HidingProxy: {
             address: string;
             /** Format: int64 */
             refused: number;
         };
-        /** @description What happened to a visitor. */
+        /** @description A visitor's history. */
         HistoryDocument: {
             /** @example 3.1042 */
             as_of: string;
             /**
              * Format: int32
-             * @description How many were drawn: the first numbers are theirs. Null before the draw.
+             * @description Number of tickets in the draw, which received the first numbers. Null before the draw.
              * @example 8000
              */
             drawn: number | null;
-            /** @description In order; the newest 200. */
+            /** @description The latest 200 events, in order. */
             events: components["schemas"]["HappenedDocument"][];
             /**
              * Format: int32
-             * @description The rank in line; null in the lobby.
+             * @description Rank in the queue; null in the lobby.
              * @example 2100
              */
             number: number | null;
             /**
              * Format: int32
-             * @description The greatest number that was called so far.
+             * @description The highest number admitted so far.
              * @example 1310
              */
             serving_number: number;
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
-        /** @description A hold as it is now. */
+        /** @description A hold's current state. */
         HoldAnswer: {
             /** @example 3.1042 */
             as_of: string;
@@ -1935,22 +1933,21 @@ export interface components {
             expires_at: string;
             /**
              * Format: uuid
-             * @description Which extension was asked for, if one was.
+             * @description Id of the requested extension, if any.
              */
             extension?: string | null;
             /**
              * Format: int32
-             * @description How often the visitor may still make a hold last longer, this one or
-             *     another; null for the house, which may as often as it likes.
+             * @description The visitor's remaining extensions, across all holds; null for the house, which has no limit.
              * @example 1
              */
             extensions_left: number | null;
             /** Format: uuid */
             hold: string;
-            /** @description Whether a payment is under way: the seats stay these until it ended. */
+            /** @description Whether a payment is in progress. Seats cannot be swapped until it ends. */
             paying: boolean;
             /**
-             * @description What people call them, and what each costs.
+             * @description Each seat's label and price.
              * @example [
              *       {
              *         "category": "Prime",
@@ -1981,11 +1978,11 @@ export interface components {
              */
             state: string;
         };
-        /** @description Which seats to hold. */
+        /** @description The seats to hold. */
         HoldBody: {
             best?: components["schemas"]["BestBody"] | null;
             /**
-             * @description Which seats, by `seat_guid`, 2,048 at most; or `best`.
+             * @description Up to 2,048 seats, by `seat_guid`. Alternatively, use `best`.
              * @example [
              *       "G7",
              *       "G8"
@@ -1993,23 +1990,20 @@ export interface components {
              */
             seats?: string[] | null;
             /**
-             * @description Of which showing.
+             * @description Showing id.
              * @example gangnam-1-1900
              */
             showing: string;
-            /**
-             * @description Whether somebody who sits there comes in a wheelchair. Where the
-             *     opening's rules keep wheelchair places, only then they may be held.
-             */
+            /** @description Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them. */
             wheelchair?: boolean;
         };
-        /** @description A hold as it is now. */
+        /** @description A hold's current state. */
         HoldDocument: {
             /** @example 3.1042 */
             as_of: string;
             /**
              * Format: uuid
-             * @description The booking that it became; null before.
+             * @description The resulting booking; null until booked.
              * @example null
              */
             booking: string | null;
@@ -2020,7 +2014,7 @@ export interface components {
             expires_at: string;
             /** Format: uuid */
             hold: string;
-            /** @description What people call them, and what each costs. */
+            /** @description Each seat's label and price. */
             places: components["schemas"]["Place"][];
             /**
              * @example [
@@ -2043,20 +2037,20 @@ export interface components {
             as_of: string;
             holds: components["schemas"]["ListedHold"][];
             /**
-             * @description The `cursor` of the next page; null after the last.
+             * @description The `cursor` of the next page; null on the last page.
              * @example null
              */
             next: string | null;
             /**
              * Format: int64
-             * @description On the first page alone: how many all pages have.
+             * @description Total number of rows across all pages. Only on the first page.
              */
             total?: number | null;
         };
-        /** @description A leaf's place and the way up from it. */
+        /** @description A Merkle inclusion proof. */
         InclusionDocument: {
             /**
-             * @description The leaf's place, from 0; in the drawn order the number minus one.
+             * @description Leaf index, from 0. In the drawn order, this is the ticket's number minus one.
              * @example 2099
              */
             index: number;
@@ -2069,14 +2063,13 @@ export interface components {
             path: string[];
         };
         /**
-         * @description What a visitor may have to show to join.
+         * @description Credentials that may be required to join.
          * @example {}
          */
         JoinBody: {
             /**
-             * @description An entry claim, where the policy's `join` is `claim`: a JWT signed by
-             *     the booking frontend (EdDSA or RS256) with `iss`, `aud`, `sub` and
-             *     `exp`. Elsewhere it is checked and not kept.
+             * @description An entry claim, required if the policy's `join` is `claim`: a JWT signed by the booking frontend (EdDSA or
+             *     RS256) with `iss`, `aud`, `sub` and `exp`. Otherwise it is verified but not stored.
              */
             claim?: string | null;
         };
@@ -2086,23 +2079,23 @@ export interface components {
             at: string;
             by: string;
         };
-        /** @description A key that is wanted. */
+        /** @description An API key to create. */
         KeyBody: {
             /**
-             * @description Who uses it, as the log will name them: 1 to 40 of `[a-z0-9-]`.
+             * @description Name of the key's user, as recorded in the log: 1 to 40 characters from `[a-z0-9-]`.
              * @example door-1
              */
             name: string;
-            /** @description Only for openings whose ids begin with one of these; none: for all. */
+            /** @description Opening id prefixes to restrict the key to. Without any, it is unrestricted. */
             prefixes?: string[];
             role: components["schemas"]["Role"];
         };
-        /** @description A key, without anything that it could be found by. */
+        /** @description An API key's metadata, without anything that could reveal the key. */
         KeyDocument: {
             made: components["schemas"]["KeyAct"] | null;
             may: components["schemas"]["Right"][];
             name: string;
-            /** @description Only in openings whose ids begin with one of these; empty: in all. */
+            /** @description Opening id prefixes that the key is restricted to; empty if unrestricted. */
             prefixes: string[];
             role: components["schemas"]["Role"];
             withdrawn: components["schemas"]["KeyAct"] | null;
@@ -2125,7 +2118,7 @@ export interface components {
                 [key: string]: unknown;
             }[];
         };
-        /** @description Those of the settings, then those that were made. */
+        /** @description Keys from the settings, followed by keys created through the API. */
         KeysDocument: {
             keys: components["schemas"]["KeyDocument"][];
         };
@@ -2133,20 +2126,20 @@ export interface components {
         ListedBooking: components["schemas"]["Seated"] & {
             /**
              * Format: date-time
-             * @description Null where the view is older than this field.
+             * @description Null if the view predates this field.
              * @example 2026-03-01T11:15:00Z
              */
             booked_at: string | null;
             /** Format: uuid */
             booking: string;
-            /** @description More than one: they came in twice. */
+            /** @description More than one entry means a duplicate check-in. */
             check_ins: components["schemas"]["CameInDocument"][];
-            /** @description Whether the payment came after the hold's end. */
+            /** @description Whether the payment arrived after the hold expired. */
             late: boolean;
             /** @example payment-4711 */
             payment_reference: string;
             /**
-             * @description What people read out.
+             * @description Human-readable booking reference.
              * @example K7M-4QXA
              */
             reference: string | null;
@@ -2156,7 +2149,7 @@ export interface components {
              */
             state: string;
             /**
-             * @description Whose: the visitor's place in line; of the house it is all zeros.
+             * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
              */
             ticket: string;
@@ -2165,7 +2158,7 @@ export interface components {
         ListedHold: components["schemas"]["Seated"] & {
             /**
              * Format: uuid
-             * @description The booking that it became.
+             * @description The resulting booking.
              * @example null
              */
             booking: string | null;
@@ -2182,7 +2175,7 @@ export interface components {
              */
             state: string;
             /**
-             * @description Whose: the visitor's place in line; of the house it is all zeros.
+             * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
              */
             ticket: string;
@@ -2191,35 +2184,35 @@ export interface components {
         ListedRefund: components["schemas"]["Seated"] & {
             /**
              * Format: uuid
-             * @description The booking, or the id under which one was asked for in vain.
+             * @description Booking id, or the id of the failed booking request.
              */
             booking: string;
             /**
              * Format: date-time
-             * @description Null where the view is older than this field.
+             * @description Null if the view predates this field.
              * @example 2026-03-01T11:15:00Z
              */
             due_at: string | null;
             /**
              * Format: date-time
-             * @description When it was marked as paid back.
+             * @description When it was marked as paid.
              * @example 2026-03-01T11:15:00Z
              */
             paid_at: string | null;
             /** @example payment-4711 */
             payment_reference: string;
             /**
-             * @description `cancelled`, or why the payment became no booking, as problem `refund-due` says it.
+             * @description `cancelled`, or the reason why the payment booked nothing, as in problem `refund-due`.
              * @example seats-taken
              */
             reason: string;
             /**
-             * @description What people read out of the booking, if there was one.
+             * @description Human-readable booking reference, if there was a booking.
              * @example null
              */
             reference: string | null;
             /**
-             * @description By this it is marked as paid back.
+             * @description Refund id, used to mark it as paid.
              * @example 528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10.0
              */
             refund: string;
@@ -2229,7 +2222,7 @@ export interface components {
              */
             state: string;
             /**
-             * @description Whose: the visitor's place in line; of the house it is all zeros.
+             * @description The owner's queue ticket; all zeros for the house.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
              */
             ticket: string;
@@ -2238,17 +2231,17 @@ export interface components {
         ListedVisitor: {
             /**
              * Format: int32
-             * @description The rank in line; null in the lobby.
+             * @description Rank in the queue; null in the lobby.
              * @example 2100
              */
             number: number | null;
             /**
-             * @description The furthest they got: joined, admitted, entered, held or booked.
+             * @description The furthest stage reached: joined, admitted, entered, held or booked.
              * @example booked
              */
             reached: string;
             /**
-             * @description Where the ticket stands; null while the line's view does not have it yet.
+             * @description The ticket's state; null until the queue view has the ticket.
              * @example done
              */
             state: string | null;
@@ -2257,27 +2250,27 @@ export interface components {
         };
         /** @description A new key. */
         MadeKeyDocument: {
-            /** @description Shown this once: only its hash is kept. */
+            /** @description Shown only once. Only its hash is stored. */
             key: string;
             name: string;
         };
-        /** @description A word to everybody. */
+        /** @description A message shown to all visitors. */
         MessageBody: {
             /**
-             * @description What people read; null takes it away.
+             * @description Message text; null removes the message.
              * @example The doors open a little later
              */
             message: string | null;
         };
-        /** @description Where a booking's guests sit from now on. */
+        /** @description A booking's new seats. */
         MoveBody: {
             /**
-             * @description Why nobody else is to get the seats that it leaves; without it they go on sale.
+             * @description Reason for blocking the vacated seats. If omitted, they go on sale.
              * @example the backrest is broken
              */
             block?: string | null;
             /**
-             * @description All of its seats: as many as it has, at the same prices.
+             * @description All seats after the move: the same number, at the same prices.
              * @example [
              *       "G8",
              *       "G9"
@@ -2285,17 +2278,17 @@ export interface components {
              */
             seats: string[];
         };
-        /** @description The public randomness that the draw waits for. */
+        /** @description The public randomness beacon that the draw waits for. */
         NamedBeacon: {
             /**
              * Format: int64
-             * @description The round that is taken, and no other.
+             * @description The only round that the draw accepts.
              * @example 26500000
              */
             round: number;
             /**
              * Format: date-time
-             * @description When that round comes out; after the opening opens.
+             * @description When the round is published, which is after the opening opens.
              * @example 2026-03-01T11:29:24Z
              */
             round_at: string;
@@ -2306,11 +2299,11 @@ export interface components {
             source: string;
         };
         /**
-         * @description A body with nothing in it: `{}` and none are both fine.
+         * @description An empty body: send `{}` or omit it.
          * @example {}
          */
         Nothing: Record<string, never>;
-        /** @description An opening as it is now. */
+        /** @description An opening's current state. */
         OpeningAnswer: {
             /** @example 3.1042 */
             as_of: string;
@@ -2321,12 +2314,12 @@ export interface components {
             closes_at: string | null;
             /**
              * Format: date-time
-             * @description When it starts to drain by itself.
+             * @description When the opening starts draining automatically.
              * @example null
              */
             drains_at: string | null;
             /**
-             * @description A word to everybody.
+             * @description A message shown to all visitors.
              * @example null
              */
             message: string | null;
@@ -2338,7 +2331,7 @@ export interface components {
              */
             opens_at: string;
             /**
-             * @description The rules in force.
+             * @description The current policy.
              * @example {
              *       "admissions_per_minute": 600,
              *       "away_after_s": 600,
@@ -2366,7 +2359,7 @@ export interface components {
             /** @example Northern Lights: the concert film */
             title: string;
             /**
-             * @description The same in other languages, where it is known.
+             * @description Translations of the title, if any.
              * @example {
              *       "ko": "노던 라이츠"
              *     }
@@ -2375,38 +2368,38 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** @description How an opening went so far. */
+        /** @description An opening's results so far. */
         OpeningReport: {
             /** @example 3.1042 */
             as_of: string;
             funnel: components["schemas"]["Funnel"];
             refunds: components["schemas"]["RefundCounts"];
-            /** @description The most frequent first. The log counts them about once a minute. */
+            /** @description Most frequent first. Counts are written to the log about once a minute. */
             refusals: components["schemas"]["RefusalCount"][];
             /** @description By showing and minute. */
             sell_through: components["schemas"]["SoldMinute"][];
             showings: components["schemas"]["ShowingSales"][];
             total: components["schemas"]["SalesTotal"];
         };
-        /** @description The openings that were asked for. */
+        /** @description The matching openings. */
         OpeningsDocument: {
             /** @example 3.1042_7.12 */
             as_of: string;
             /**
-             * @description On a page alone: the `cursor` of the next one; null after the last.
+             * @description The `cursor` of the next page; null on the last page. Present only when paginating.
              * @example concert-2026
              */
             next?: string | null;
-            /** @description Each with its status, by id. */
+            /** @description The status of each opening, ordered by id. */
             openings: components["schemas"]["StatusDocument"][];
         };
-        /** @description Money that has gone back. */
+        /** @description A paid refund. */
         PaidBackAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /**
              * Format: date-time
-             * @description When somebody said so first.
+             * @description When it was first marked as paid.
              * @example 2026-03-02T09:41:00Z
              */
             paid_at: string;
@@ -2414,7 +2407,7 @@ export interface components {
             refund: string;
         };
         /**
-         * @description A seat as people find it.
+         * @description A seat's label and price.
          * @example {
          *       "category": "Prime",
          *       "number": "7",
@@ -2430,23 +2423,23 @@ export interface components {
          *     }
          */
         Place: {
-            /** @description Its price category; empty where it has none. */
+            /** @description Price category; empty if the seat has none. */
             category: string;
-            /** @description Its number in the row. */
+            /** @description Seat number within the row. */
             number: string;
             price: components["schemas"]["Price"] | null;
-            /** @description Its row. */
+            /** @description Row name. */
             row: string;
-            /** @description What the plan calls the row, where that is no row, but a table or a box. */
+            /** @description The plan's custom label for the row, e.g. for a table or a box. */
             row_label?: string | null;
-            /** @description Its `seat_guid`. */
+            /** @description The `seat_guid`. */
             seat: string;
-            /** @description What the plan calls the seat, likewise. */
+            /** @description The plan's custom label for the seat. */
             seat_label?: string | null;
-            /** @description The floor or part of the hall; empty where the plan names none. */
+            /** @description Floor or section of the hall; empty if the plan has none. */
             zone: string;
         };
-        /** @description A plan that is there now. */
+        /** @description A stored seating plan. */
         PlanAnswer: {
             /** @example 3.1042 */
             as_of: string;
@@ -2454,16 +2447,16 @@ export interface components {
             plan: string;
             /**
              * Format: int32
-             * @description How many seats it has.
+             * @description Number of seats.
              * @example 320
              */
             seats: number;
         };
-        /** @description One more plan. */
+        /** @description A seating plan to add. */
         PlanBody: {
             /**
-             * @description Kinds (`wheelchair`, `companion`, `restricted_view`, `house`: only an operator may hold those), `blocked` seats
-             *     with a reason, `opens_at` of seats that are sold later, and prices.
+             * @description Seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can hold),
+             *     `blocked` seats with a reason, `opens_at` for later releases, and prices.
              * @example {
              *       "blocked": {
              *         "A1": "a pillar"
@@ -2507,38 +2500,38 @@ export interface components {
                 [key: string]: unknown;
             };
         };
-        /** @description Files as they were saved. */
+        /** @description The unmodified files to validate. */
         PlanCheckBody: {
             /**
-             * @description The table's currency, where neither it nor the plan names one.
+             * @description Currency of the price table, if neither the table nor the plan specifies one.
              * @example EUR
              */
             currency?: string | null;
             decimal?: components["schemas"]["DecimalMark"] | null;
-            /** @description The bytes of the plan's file, in base64. */
+            /** @description The plan file, base64-encoded. */
             plan: string;
-            /** @description The bytes of a table of prices (CSV), in base64. Its amounts are in major units. */
+            /** @description The price table (CSV), base64-encoded. Amounts are in major units. */
             prices?: string | null;
         };
-        /** @description What was understood, and what was not. */
+        /** @description The parsed plan and prices, and any errors. */
         PlanCheckDocument: {
-            /** @description The first 1,000; none: all is well. */
+            /** @description The first 1,000 errors; empty if the files are valid. */
             faults: components["schemas"]["FileFault"][];
-            /** @description As plans are added to an opening. Null where it has faults; without the table where that has some. */
+            /** @description The plan, ready to add to an opening. Null if it has errors. Excludes the price table if that has errors. */
             plan: Record<string, never> | null;
-            /** @description The lines of the table that were understood. */
+            /** @description The successfully parsed lines of the price table. */
             prices: components["schemas"]["PriceLine"][];
-            /** @description How many seats it has. */
+            /** @description Number of seats. */
             seats: number;
             /** @description Categories with seats that have no price. */
             unpriced: string[];
         };
-        /** @description A hall. */
+        /** @description A hall's seating plan. */
         PlanDocument: {
             /** @example 3.1042 */
             as_of: string;
             /**
-             * @description Kinds, blocked seats, seats that are sold later, and prices.
+             * @description Seat kinds, blocked seats, later releases and prices.
              * @example {
              *       "kinds": {
              *         "G8": "companion"
@@ -2549,8 +2542,8 @@ export interface components {
                 [key: string]: unknown;
             };
             /**
-             * @description On which side of the seats people look: `top`, `bottom`, `left`, `right` or
-             *     `middle`, where the plan says or draws it; null: the first row is in front.
+             * @description The side that the audience faces, if the plan specifies or draws it: `top`, `bottom`, `left`, `right` or
+             *     `middle`. If null, the first row is the front.
              * @example top
              */
             front: string | null;
@@ -2569,19 +2562,19 @@ export interface components {
             /** @description Whether the stage, the screen or the court is among the drawn areas. */
             stage_drawn: boolean;
         };
-        /** @description An opening's rules. */
+        /** @description An opening's policy. */
         PolicyDocument: {
             /** @example 3.1042 */
             as_of: string;
             policy: components["schemas"]["RulesDocument"];
         };
-        /** @description When to say again that the visitor is there. */
+        /** @description When to send the next heartbeat. */
         PresenceAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /**
              * Format: int32
-             * @description In how many seconds to say it again.
+             * @description Seconds until the next heartbeat is due.
              * @example 40
              */
             next_in_s: number;
@@ -2594,7 +2587,7 @@ export interface components {
         Price: {
             /**
              * Format: int64
-             * @description Minor units, as ISO 4217 has them: won for KRW, cents for EUR.
+             * @description Minor units as defined by ISO 4217: won for KRW, cents for EUR.
              * @example 19000
              */
             amount: number;
@@ -2604,36 +2597,36 @@ export interface components {
              */
             currency: string;
         };
-        /** @description A line of the table, and what it says. */
+        /** @description A parsed line of the price table. */
         PriceLine: components["schemas"]["Priced"] & {
-            /** @description From 1. */
+            /** @description Line number, from 1. */
             line: number;
             price: components["schemas"]["Price"];
-            /** @description Its cells, as they stand in the file. */
+            /** @description The line's cells, as written in the file. */
             text: string;
         };
-        /** @description What has a price. */
+        /** @description What a price applies to. */
         Priced: {
             category: string;
         } | {
             seat: string;
         };
         /**
-         * @description A problem document: a stable `type`, and the facts that a program needs.
+         * @description A problem document, with a stable `type` and machine-readable details.
          * @example {
          *       "as_of": "3.1042",
          *       "detail": "there is no such ticket, as of this answer",
          *       "status": 404,
-         *       "title": "There is no such resource",
+         *       "title": "Resource not found",
          *       "type": "urn:usher:problem:not-found"
          *     }
          */
         Problem: Record<string, never> & {
-            /** @description What happened this time. */
+            /** @description Explanation of this occurrence. */
             detail?: string;
             /**
              * Format: int64
-             * @description When to try again, in seconds; the same as the `Retry-After` header.
+             * @description Seconds to wait before retrying; the same as the `Retry-After` header.
              */
             retry_after_s?: number | null;
             /**
@@ -2641,47 +2634,46 @@ export interface components {
              * @description The HTTP status.
              */
             status: number;
-            /** @description What the kind means. */
+            /** @description Human-readable summary of the problem type. */
             title: string;
-            /** @description `urn:usher:problem:` and the stable kind. */
+            /** @description `urn:usher:problem:` followed by a stable name. */
             type: string;
         };
-        /** @description Both proofs of a ticket. */
+        /** @description A ticket's two inclusion proofs. */
         ProofDocument: {
             /** @example 3.1042 */
             as_of: string;
-            /** @description That it was in the cohort. */
+            /** @description Proof of inclusion in the cohort. */
             cohort: components["schemas"]["InclusionDocument"];
             /**
-             * @description How many are in the cohort.
+             * @description Number of tickets in the cohort.
              * @example 8912
              */
             count: number;
             order: components["schemas"]["InclusionDocument"] | null;
             /**
-             * @description The ticket in the cohort: another than was asked for, when that one
-             *     took its place over.
+             * @description The ticket in the cohort. Differs from the requested ticket if that one took over its place.
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
              */
             ticket: string;
         };
-        /** @description What admissions are limited by. */
+        /** @description Admission limits. */
         Rate: {
             /**
              * Format: int32
-             * @description Admissions of the last five minutes in which there were some.
+             * @description Number of admissions in the last five minutes that had any.
              * @example 2950
              */
             admitted_in_last_5_min: number;
             /**
              * Format: int32
-             * @description How many may be admitted or inside at once.
+             * @description Maximum number of visitors admitted or inside at once.
              * @example 200
              */
             capacity: number;
             /**
              * Format: int32
-             * @description The most admissions a minute; null: only the capacity limits.
+             * @description Maximum admissions per minute. If null, only the capacity applies.
              * @example 600
              */
             limit_per_minute: number | null;
@@ -2691,18 +2683,18 @@ export interface components {
             /** @example 3.1042 */
             as_of: string;
             /**
-             * @description A JWT: what the place was, and the chain value of the opening's log then.
+             * @description A JWT containing the place in the queue, and the hash chain value of the opening's log at that time.
              * @example eyJ0eXAiOiJ1c2hlci1yZWNlaXB0K2p3dCIsImFsZyI6IkVkRFNBIn0...
              */
             receipt: string;
         };
-        /** @description What one receiver is to be told of an opening. */
+        /** @description One receiver's undelivered webhooks for an opening. */
         ReceiverDocument: {
-            /** @description The first 100 of them, in order. */
+            /** @description The first 100 dead letters, in order. */
             dead: components["schemas"]["WebhookDocument"][];
             /**
              * Format: int64
-             * @description How many are dead letters.
+             * @description Number of dead letters.
              */
             dead_count: number;
             next?: components["schemas"]["WebhookDocument"] | null;
@@ -2713,11 +2705,11 @@ export interface components {
             receiver: string;
             /**
              * Format: int64
-             * @description How many webhooks wait.
+             * @description Number of pending webhooks.
              */
             waiting: number;
         };
-        /** @description How many dead letters wait again. */
+        /** @description The number of dead letters queued for delivery again. */
         RedrivenDocument: {
             /**
              * Format: int64
@@ -2725,7 +2717,7 @@ export interface components {
              */
             redriven: number;
         };
-        /** @description How many refunds there are. */
+        /** @description Refund counts. */
         RefundCounts: {
             /**
              * Format: int64
@@ -2743,14 +2735,14 @@ export interface components {
             /** @example 3.1042 */
             as_of: string;
             /**
-             * @description The `cursor` of the next page; null after the last.
+             * @description The `cursor` of the next page; null on the last page.
              * @example null
              */
             next: string | null;
             refunds: components["schemas"]["ListedRefund"][];
             /**
              * Format: int64
-             * @description On the first page alone: how many all pages have.
+             * @description Total number of rows across all pages. Only on the first page.
              */
             total?: number | null;
         };
@@ -2762,167 +2754,164 @@ export interface components {
              */
             count: number;
             /**
-             * @description The problem's type, without its urn.
+             * @description Problem type, without the URN prefix.
              * @example seats-taken
              */
             reason: string;
         };
-        /** @description What is to be rehearsed. */
+        /** @description Rehearsal parameters. */
         RehearsalBody: {
-            /** @description The body that would schedule it, with at most 100,000 seats. */
+            /** @description The request body that would schedule the opening, with at most 100,000 seats. */
             opening: Record<string, never>;
             /**
              * Format: int32
-             * @description When the curtain falls, whoever still waits: 60, if it is not said.
+             * @description Time limit in seconds, which applies even if visitors are still waiting. Defaults to 60.
              */
             seconds?: number | null;
             /**
              * Format: int32
-             * @description How many come: 200, if it is not said.
+             * @description Number of visitors. Defaults to 200.
              */
             visitors?: number | null;
         };
-        /** @description What to change of an opening; what is not named stays. */
+        /** @description Changes to an opening. Omitted fields are unchanged. */
         RescheduleBody: {
             /**
              * Format: date-time
-             * @description When it closes.
+             * @description When the opening closes.
              */
             closes_at?: string;
             /**
              * Format: date-time
-             * @description When it starts to drain by itself; null: not by itself.
+             * @description When the opening starts draining automatically; null disables this.
              */
             drains_at?: string | null;
             /**
              * Format: date-time
-             * @description When the lobby closes; until it has closed.
+             * @description When the lobby closes. Can be changed only until it has closed.
              */
             opens_at?: string;
-            /** @description What people read. */
+            /** @description Display title. */
             title?: string;
-            /** @description The same in other languages: all that there are from now on. */
+            /** @description Translations of the title. Replaces all existing translations. */
             titles?: {
                 [key: string]: string;
             };
         };
         /**
-         * @description Something that staff may do.
+         * @description A staff permission.
          * @enum {string}
          */
         Right: "see" | "guests" | "sell" | "check-in" | "manage" | "keys";
         /**
-         * @description What an API key is for.
+         * @description An API key's role.
          * @enum {string}
          */
         Role: "operator" | "merchant" | "box-office" | "door" | "reader";
-        /** @description A round as drand's relays answer it. */
+        /** @description A round as returned by drand's relays. */
         Round: {
             /**
-             * @description SHA-256 of the signature; may be left out.
+             * @description SHA-256 of the signature; optional.
              * @example fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd
              */
             randomness?: string | null;
             /**
              * Format: int64
-             * @description Which round; the one that was named.
+             * @description Round number; must match the opening's beacon round.
              * @example 1000
              */
             round: number;
             /**
-             * @description Its signature: 96 hexadecimal digits.
+             * @description The round's signature: 96 hexadecimal digits.
              * @example b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39
              */
             signature: string;
         };
-        /** @description What a visitor may do in the seat window. */
+        /** @description The rules for visitors in the seat window. */
         Rules: {
-            /** @description Whether a visit goes on after a booking. */
+            /** @description Whether a visit continues after a booking. */
             books_again: boolean;
             /**
              * Format: int32
-             * @description Until how many seconds before a showing visitors may cancel; null: never.
+             * @description Visitors can cancel until this many seconds before a showing. If null, they cannot cancel.
              * @example 86400
              */
             cancel_until_s: number | null;
             /**
              * Format: int32
-             * @description How many times one visitor may make holds last longer, all together.
+             * @description Maximum number of extensions per visitor, across all holds.
              * @example 1
              */
             max_extensions: number;
             /**
              * Format: int32
-             * @description The most seats that one visitor may hold and have booked.
+             * @description Maximum number of held and booked seats per visitor.
              * @example 4
              */
             max_seats: number;
             /**
              * Format: int32
-             * @description How often somebody may miss their turn and keep the place.
+             * @description Admissions that a visitor can miss without losing their place.
              * @example 1
              */
             misses: number;
             /**
-             * @description `merchant`: the merchant confirms a hold, after it has the money;
-             *     `none`: the visitor does, and nothing is paid.
+             * @description `merchant`: the merchant confirms a hold after payment. `none`: the visitor confirms it without payment.
              * @example merchant
              */
             payment: string;
             /**
              * Format: int32
-             * @description Until how many seconds after its beginning a showing is sold.
+             * @description Seconds after a showing starts at which sales stop.
              * @example 0
              */
             sold_until_s: number;
         };
-        /** @description Every rule of an opening. A change never moves a deadline already given. */
+        /** @description An opening's policy. Changes never move existing deadlines. */
         RulesDocument: {
             /**
              * Format: int32
-             * @description The most admissions a minute, evenly spread; null: only the capacity
-             *     limits.
+             * @description Maximum admissions per minute, evenly spread. If null, only the capacity applies.
              * @default null
              * @example 600
              */
             admissions_per_minute: number | null;
             /**
              * Format: int32
-             * @description Seconds of silence after which a waiting visitor is away, at most.
+             * @description Maximum seconds without a heartbeat before a waiting visitor is marked away.
              * @default 600
              * @example 600
              */
             away_after_s: number;
             /**
-             * @description Whether a payment is booked only with the seats that it is for, so that
-             *     nobody swaps them for dearer ones meanwhile.
+             * @description Whether a booking must list the seats that were paid for, which prevents swapping them for more expensive
+             *     ones during payment.
              * @default false
              */
             booking_names_seats: boolean;
             /**
-             * @description Whether a visit goes on after a booking, until its time is over or the
-             *     person has `max_seats`: who may have four may book two and then two.
+             * @description Whether a visit continues after a booking, until it expires or the person has `max_seats`. With a limit of
+             *     four, a visitor can book two seats and then two more.
              * @default false
              */
             books_again: boolean;
             /**
              * Format: int32
-             * @description Seconds before a showing begins until which visitors may cancel what they
-             *     booked; null: only the merchant and operators do.
+             * @description Visitors can cancel their own bookings until this many seconds before a showing starts. If null, only the
+             *     merchant and operators can cancel.
              * @default null
              * @example 86400
              */
             cancel_until_s: number | null;
             /**
              * Format: int32
-             * @description The most visitors admitted or inside the seat window at once.
+             * @description Maximum number of visitors admitted or inside the seat window at once.
              * @default 200
              * @example 200
              */
             capacity: number;
             /**
-             * @description Whether a companion place is held only with its wheelchair place, until
-             *     that is for everybody.
+             * @description Whether a companion seat can be held only with its wheelchair space, until that space is on general sale.
              * @default false
              */
             companion_with_wheelchair: boolean;
@@ -2935,7 +2924,7 @@ export interface components {
             enter_within_s: number;
             /**
              * Format: int32
-             * @description Seconds a hold lasts, and each extension of it.
+             * @description Length of a hold, and of each extension, in seconds.
              * @default 300
              * @example 300
              */
@@ -2948,51 +2937,48 @@ export interface components {
             join: string;
             /**
              * Format: int32
-             * @description Seconds after a hold's end in which a payment still books, if every
-             *     seat is still free.
+             * @description Seconds after a hold expires during which a payment can still book it, if every seat is still free.
              * @default 600
              * @example 600
              */
             late_payment_grace_s: number;
             /**
              * Format: int32
-             * @description How many times one visitor may make holds last longer, all together.
+             * @description Maximum number of extensions per visitor, across all holds.
              * @default 1
              * @example 1
              */
             max_extensions: number;
             /**
              * Format: int32
-             * @description The most seats one person may hold and have booked in the opening, over
-             *     all showings, and over all of their tickets where claims name people.
+             * @description Maximum number of held and booked seats per person in the opening, across all showings and, if claims
+             *     identify people, across all of their queue tickets.
              * @default 4
              * @example 4
              */
             max_seats: number;
             /**
              * Format: int32
-             * @description The most visitors who are in line or inside at once, away or not. Who
-             *     left, or had their turn, makes room.
+             * @description Maximum number of visitors queueing or inside at once, including those who are away. Visitors who have left
+             *     or had their turn do not count.
              * @default 2000000
              * @example 2000000
              */
             max_tickets: number;
             /**
              * Format: int32
-             * @description Missed admissions that a ticket survives; the next one spends it.
+             * @description Admissions that a visitor can miss. After one more, the ticket is spent.
              * @default 1
              * @example 1
              */
             misses: number;
             /**
-             * @description Whether a hold may leave a single free seat only when no choice of its
-             *     size leaves none.
+             * @description Whether to refuse a hold that leaves an isolated free seat, if another selection of its size would not.
              * @default false
              */
             no_single_seat: boolean;
             /**
-             * @description Whether people are called in only as long as seats are left for them: nobody
-             *     comes into a hall that is sold out.
+             * @description Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale.
              * @default false
              */
             only_while_seats_last: boolean;
@@ -3004,30 +2990,28 @@ export interface components {
             payment: string;
             /**
              * Format: int32
-             * @description Until how many seconds after its beginning a showing is sold: 0 until it
-             *     begins, -1800 until half an hour before.
+             * @description Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier.
              * @default 86400
              * @example 0
              */
             sold_until_s: number;
             /**
              * Format: int32
-             * @description Seconds a visit lasts, unless a live hold lasts longer. New holds begin
-             *     within them.
+             * @description Length of a visit in seconds, unless an active hold lasts longer. New holds must start within this time.
              * @default 600
              * @example 600
              */
             stay_for_s: number;
             /**
              * Format: int32
-             * @description Seconds before a showing starts until which wheelchair places are for
-             *     who needs them; null: they always are for everybody.
+             * @description Wheelchair spaces are reserved for wheelchair users until this many seconds before a showing starts. If
+             *     null, they are never reserved.
              * @default null
              * @example 7200
              */
             wheelchair_until_s: number | null;
         };
-        /** @description What is sold in an opening. */
+        /** @description An opening's sales. */
         Sales: {
             /** @example 3.1042 */
             as_of: string;
@@ -3035,20 +3019,20 @@ export interface components {
             showings: components["schemas"]["ShowingSales"][];
             total: components["schemas"]["SalesTotal"];
         };
-        /** @description Seats and guests. */
+        /** @description Seat and guest totals. */
         SalesTotal: components["schemas"]["Figures"] & components["schemas"]["DoorFigures"];
         /** @description A new opening. */
         ScheduleBody: {
             beacon?: components["schemas"]["NamedBeacon"] | null;
             /**
              * Format: date-time
-             * @description When it closes.
+             * @description When the opening closes.
              * @example 2026-03-01T15:00:00Z
              */
             closes_at: string;
             /**
-             * @description By plan: kinds (`wheelchair`, `companion`, `restricted_view`, `house`: only an operator may hold those), `blocked` seats
-             *     with a reason, `opens_at` of seats that are sold later, and prices.
+             * @description Per plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can
+             *     hold), `blocked` seats with a reason, `opens_at` for later releases, and prices.
              * @example {
              *       "gangnam-1": {
              *         "blocked": {},
@@ -3070,7 +3054,7 @@ export interface components {
             };
             /**
              * Format: date-time
-             * @description When it starts to drain by itself.
+             * @description When the opening starts draining automatically.
              */
             drains_at?: string | null;
             /**
@@ -3139,7 +3123,7 @@ export interface components {
                 [key: string]: unknown;
             };
             /**
-             * @description The rules; what is not named has its default.
+             * @description The policy. Omitted rules use their defaults.
              * @example {
              *       "capacity": 200,
              *       "payment": "merchant"
@@ -3151,12 +3135,12 @@ export interface components {
             /** @description The showings. */
             showings?: components["schemas"]["ShowingBody"][];
             /**
-             * @description What people read.
+             * @description Display title.
              * @example Northern Lights: the concert film
              */
             title: string;
             /**
-             * @description The same in other languages, by their tags (BCP 47).
+             * @description Translations of the title, by BCP 47 language tag.
              * @example {
              *       "ko": "노던 라이츠"
              *     }
@@ -3165,12 +3149,12 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** @description Which seats go on sale, or off it. */
+        /** @description Seats to put on sale or to block. */
         SeatChanges: {
-            /** @description Or these are not sold any more. They must be free. */
+            /** @description Alternatively, seats to take off sale. They must be free. */
             block?: string[] | null;
             /**
-             * @description These go on sale, now: they were blocked, the house's, or to be sold later.
+             * @description Blocked, house or later-release seats to put on sale immediately.
              * @example [
              *       "A1",
              *       "A2"
@@ -3178,12 +3162,12 @@ export interface components {
              */
             free?: string[] | null;
             /**
-             * @description Why they are not sold, as people read it.
+             * @description Human-readable reason for blocking the seats.
              * @example a camera stands there
              */
             reason?: string | null;
         };
-        /** @description How many seats there are, over all showings. */
+        /** @description Seat counts across all showings. */
         SeatCountsDocument: {
             /**
              * Format: int64
@@ -3204,7 +3188,7 @@ export interface components {
         /** @description A seat. */
         SeatDocument: {
             /**
-             * @description Its `seat_guid`.
+             * @description The `seat_guid`.
              * @example G7
              */
             seat: string;
@@ -3214,7 +3198,7 @@ export interface components {
              */
             state: string;
         };
-        /** @description Something that happened to a seat. */
+        /** @description An event in a seat's history. */
         SeatStepDocument: {
             /**
              * Format: date-time
@@ -3227,24 +3211,24 @@ export interface components {
              */
             booking: string | null;
             /**
-             * @description The name of the staff's key that did it.
+             * @description Name of the staff key that performed the action.
              * @example box-office-1
              */
             by: string | null;
             /**
-             * @description The event's type, as `docs/log.md` lists them.
+             * @description Event type, as listed in `docs/log.md`.
              * @example SeatsBlocked
              */
             event: string;
             /** @example a camera */
             reason: string | null;
             /**
-             * @description What the seat was after it.
+             * @description The seat's state after the event.
              * @example blocked
              */
             state: string;
             /**
-             * @description Who took it or gave it up; of the house it is all zeros.
+             * @description The queue ticket that took or released the seat; all zeros for the house.
              * @example null
              */
             ticket: string | null;
@@ -3252,7 +3236,7 @@ export interface components {
         /** @description Seats of a showing. */
         Seated: {
             amount: components["schemas"]["Price"] | null;
-            /** @description What people call them, and what each costs. */
+            /** @description Each seat's label and price. */
             places: components["schemas"]["Place"][];
             /**
              * @example [
@@ -3264,45 +3248,44 @@ export interface components {
             /** @example gangnam-1-1900 */
             showing: string;
         };
-        /** @description The seats of a showing, or those of them that changed. */
+        /** @description A showing's seats, or only those that changed. */
         SeatsDocument: {
             /** @example 3.1042 */
             as_of: string;
-            /** @description Not in a compact map. */
+            /** @description Omitted from a compact map. */
             seats?: components["schemas"]["SeatDocument"][] | null;
             /** @example gangnam-1-1900 */
             showing: string;
             /**
              * Format: int64
-             * @description The version that the changes follow; not in a whole map.
+             * @description Base version of the changes. Omitted from a full map.
              * @example 411
              */
             since?: number | null;
             /**
-             * @description In a compact map alone: a letter for each seat of the plan, in the
-             *     order of their `seat_guid`s as UTF-8 bytes: `f` free, `h` held, `b`
-             *     booked, `x` blocked. 50 kB for 50,000 seats.
+             * @description Only in a compact map: one letter per seat of the plan, ordered by `seat_guid` as UTF-8 bytes: `f` free, `h`
+             *     held, `b` booked, `x` blocked. 50 kB for 50,000 seats.
              * @example ffhhbbbfx
              */
             states?: string | null;
             /**
              * Format: int64
-             * @description Counts the changes: `?since=` this tells what changes from here on.
+             * @description Change counter. Pass it as `?since=` to get later changes.
              * @example 417
              */
             version: number;
         };
-        /** @description A showing that is there now. */
+        /** @description A showing's current state. */
         ShowingAnswer: {
             /** @example 3.1042 */
             as_of: string;
-            /** @description Whether it was called off. */
+            /** @description Whether the showing is cancelled. */
             cancelled: boolean;
             /** @example gangnam-1 */
             plan: string;
             /**
              * Format: int32
-             * @description How many seats it has.
+             * @description Number of seats.
              * @example 320
              */
             seats: number;
@@ -3314,13 +3297,13 @@ export interface components {
              */
             starts_at: string;
             /**
-             * @description The venue's, where it is known.
+             * @description The venue's time zone, if known.
              * @example Asia/Seoul
              */
             time_zone?: string | null;
             /** @example Lumen Gangnam, hall 1, 19:00 */
             title: string;
-            /** @description The same in other languages, where it is known. */
+            /** @description Translations of the title, if any. */
             titles?: {
                 [key: string]: string;
             };
@@ -3328,34 +3311,33 @@ export interface components {
         /** @description A showing. */
         ShowingBody: {
             /**
-             * @description Its hall's plan.
+             * @description Name of the hall's seating plan.
              * @example gangnam-1
              */
             plan: string;
             /**
-             * @description Its id.
+             * @description Showing id.
              * @example gangnam-1-1900
              */
             showing: string;
             /**
              * Format: date-time
-             * @description When it starts.
+             * @description Start time.
              * @example 2026-03-02T10:00:00Z
              */
             starts_at: string;
             /**
-             * @description The venue's time zone, by its name in the IANA database: people read the
-             *     time there, wherever they are.
+             * @description The venue's IANA time zone. All visitors see times in this zone.
              * @example Asia/Seoul
              */
             time_zone?: string | null;
             /**
-             * @description What people read.
+             * @description Display title.
              * @example Lumen Gangnam, hall 1, 19:00
              */
             title: string;
             /**
-             * @description The same in other languages, by their tags (BCP 47).
+             * @description Translations of the title, by BCP 47 language tag.
              * @example {
              *       "ko": "노던 라이츠"
              *     }
@@ -3364,47 +3346,47 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** @description What to change of a showing; what is not named stays. */
+        /** @description Changes to a showing. Omitted fields are unchanged. */
         ShowingChanges: {
             /**
-             * @description True calls it off: nobody books it any more, and each booking is cancelled, of
-             *     which the shop is told so that it pays back. False puts it on sale again.
+             * @description True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
+             *     False resumes sales.
              */
             cancelled?: boolean;
             /**
-             * @description Another plan of the opening: any while nothing was sold and nothing is held; later one
-             *     that keeps each seat with its name and price, and may have more.
+             * @description Another of the opening's plans. If nothing is held and nothing was ever booked, any plan is allowed.
+             *     Otherwise it must keep every seat's label and price, and can add seats.
              */
             plan?: string;
             /**
              * Format: date-time
-             * @description When it starts.
+             * @description Start time.
              * @example 2026-03-09T10:00:00Z
              */
             starts_at?: string;
-            /** @description The venue's time zone; null: none is known. */
+            /** @description The venue's time zone; null if unknown. */
             time_zone?: string | null;
-            /** @description What people read. */
+            /** @description Display title. */
             title?: string;
-            /** @description The same in other languages: all that there are from now on. */
+            /** @description Translations of the title. Replaces all existing translations. */
             titles?: {
                 [key: string]: string;
             };
         };
-        /** @description A screening. */
+        /** @description A showing. */
         ShowingDocument: {
             /**
-             * @description Only where it was called off.
+             * @description Present only if the showing is cancelled.
              * @example false
              */
             cancelled?: boolean;
             /**
-             * @description Its hall's plan.
+             * @description Name of the hall's seating plan.
              * @example gangnam-1
              */
             plan: string;
             /**
-             * @description Seats of the kind `house` that are on sale all the same, where there are some.
+             * @description `house` seats that have been released for sale, if any.
              * @example [
              *       "H7"
              *     ]
@@ -3418,14 +3400,14 @@ export interface components {
              */
             starts_at: string;
             /**
-             * @description The venue's time zone, by its IANA name, where it is known.
+             * @description The venue's IANA time zone, if known.
              * @example Asia/Seoul
              */
             time_zone?: string | null;
             /** @example Lumen Gangnam, hall 1, 19:00 */
             title: string;
             /**
-             * @description The same in other languages, where it is known.
+             * @description Translations of the title, if any.
              * @example {
              *       "ko": "루멘 강남 1관, 19:00"
              *     }
@@ -3434,32 +3416,31 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** @description What a showing says of itself. */
+        /** @description A showing's properties. */
         ShowingFields: {
             /**
-             * @description Its hall's plan.
+             * @description Name of the hall's seating plan.
              * @example gangnam-1
              */
             plan: string;
             /**
              * Format: date-time
-             * @description When it starts.
+             * @description Start time.
              * @example 2026-03-02T10:00:00Z
              */
             starts_at: string;
             /**
-             * @description The venue's time zone, by its name in the IANA database: people read the
-             *     time there, wherever they are.
+             * @description The venue's IANA time zone. All visitors see times in this zone.
              * @example Asia/Seoul
              */
             time_zone?: string | null;
             /**
-             * @description What people read.
+             * @description Display title.
              * @example Lumen Gangnam, hall 1, 19:00
              */
             title: string;
             /**
-             * @description The same in other languages, by their tags (BCP 47).
+             * @description Translations of the title, by BCP 47 language tag.
              * @example {
              *       "ko": "노던 라이츠"
              *     }
@@ -3468,11 +3449,11 @@ export interface components {
                 [key: string]: string;
             };
         };
-        /** @description What is sold of a showing. */
+        /** @description A showing's sales. */
         ShowingSales: components["schemas"]["SalesTotal"] & {
-            /** @description Whether it was called off. */
+            /** @description Whether the showing is cancelled. */
             cancelled: boolean;
-            /** @description By name. */
+            /** @description Ordered by name. */
             categories: components["schemas"]["CategoryFigures"][];
             /** @example gangnam-1-1900 */
             showing: string;
@@ -3495,7 +3476,7 @@ export interface components {
             as_of: string;
             showings: components["schemas"]["ShowingDocument"][];
             /**
-             * @description As a compact status tells it: another one is another list.
+             * @description Version of the list, as in the compact status. It changes when the list does.
              * @example 3f1b6c0d9a27e854
              */
             showings_version: string;
@@ -3514,7 +3495,7 @@ export interface components {
             cancelled: number;
             /**
              * Format: date-time
-             * @description Its beginning.
+             * @description Start of the minute.
              * @example 2026-03-01T11:04:00Z
              */
             minute: string;
@@ -3522,7 +3503,7 @@ export interface components {
             showing: string;
             /**
              * Format: int64
-             * @description Booked at its end, the house's too.
+             * @description Seats booked as of the end of the minute, including house bookings.
              * @example 61
              */
             sold: number;
@@ -3532,17 +3513,17 @@ export interface components {
             /** @example 3.1042 */
             as_of: string;
             booking: components["schemas"]["ListedBooking"] | null;
-            /** @description In order; the newest 100. */
+            /** @description The latest 100 events, in order. */
             history: components["schemas"]["SeatStepDocument"][];
             hold: components["schemas"]["ListedHold"] | null;
             /**
-             * @description house, wheelchair, companion or restricted_view; null too where the house has released it.
+             * @description house, wheelchair, companion or restricted_view. Also null for a released house seat.
              * @example null
              */
             kind: string | null;
             place: components["schemas"]["Place"];
             /**
-             * @description Why it is blocked.
+             * @description Reason why the seat is blocked.
              * @example a camera
              */
             reason: string | null;
@@ -3550,7 +3531,7 @@ export interface components {
             showing: string;
             /**
              * Format: date-time
-             * @description Until when its plan blocks it.
+             * @description Release time, until which the plan blocks the seat.
              * @example 2026-03-01T11:15:00Z
              */
             sold_from: string | null;
@@ -3561,8 +3542,8 @@ export interface components {
             state: string;
         };
         /**
-         * @description An opening's status: the same bytes for everyone who asks within a second.
-         *     `ETag` tells what it says, apart from `server_time` and `as_of`.
+         * @description An opening's status, byte-identical for all requests within a second. `ETag` covers all fields except
+         *     `server_time` and `as_of`.
          */
         StatusDocument: {
             /**
@@ -3589,7 +3570,7 @@ export interface components {
             done: number;
             /**
              * Format: date-time
-             * @description When it starts to drain by itself.
+             * @description When the opening starts draining automatically.
              * @example null
              */
             drains_at: string | null;
@@ -3610,7 +3591,7 @@ export interface components {
              */
             lobby: number;
             /**
-             * @description The operator's word to everybody.
+             * @description The operator's message to all visitors.
              * @example null
              */
             message: string | null;
@@ -3624,50 +3605,60 @@ export interface components {
             opens_at: string;
             /**
              * Format: int32
-             * @description When to ask again, in milliseconds: longer the more people wait.
+             * @description Polling interval in milliseconds. It grows with the number of waiting visitors.
              * @example 10640
              */
             poll_after_ms: number;
             /**
              * Format: double
-             * @description How much of `poll_after_ms` each client adds at random, from 0 to this
-             *     part of it. It is the client's, as everyone gets the same bytes.
+             * @description Each client adds a random delay, from 0 to this fraction of `poll_after_ms`. Jitter is applied by the client
+             *     because all clients get the same response.
              * @example 0.25
              */
             poll_jitter: number;
             rate: components["schemas"]["Rate"];
             /**
-             * @description Only where its visitors are played, by `usher rehearse`.
+             * @description Present only if the visitors are simulated by `usher rehearse`.
              * @example false
              */
             rehearsal?: boolean;
             rules: components["schemas"]["Rules"];
             seats: components["schemas"]["SeatCountsDocument"];
             /**
+             * @description Present only while the booking view is unavailable: `seats`, `sold_out` and the
+             *     showings are the last known ones, and `as_of` covers only the rest.
+             * @example false
+             */
+            seats_stale?: boolean;
+            /**
+             * @description Present only with `seats_stale`, if there are no last known values: `seats` is all
+             *     zeros, `sold_out` is false and no showings are listed. Do not display them.
+             * @example false
+             */
+            seats_unknown?: boolean;
+            /**
              * Format: date-time
-             * @description The server's clock when this was made. Whoever has it already is
-             *     answered 304 as long as the rest is the same: then `Date` is the clock.
+             * @description Server time when the response was generated. A conditional request gets 304 while the other fields are
+             *     unchanged; use the `Date` header as the clock then.
              * @example 2026-03-01T11:04:32.118Z
              */
             server_time: string;
             /**
              * Format: int32
-             * @description The greatest number admitted so far: whoever is at or below it asks
-             *     for their own ticket.
+             * @description The highest number admitted so far. Visitors at or below it should fetch their own ticket.
              * @example 1250
              */
             serving_number: number;
-            /** @description Empty in a compact status, whatever there is. */
+            /** @description Always empty in a compact status. */
             showings: components["schemas"]["ShowingDocument"][];
             /**
-             * @description In a compact status alone: which list of showings there is. When it is
-             *     another one, `.../showings` tells it.
+             * @description Only in a compact status: the version of the list of showings. When it changes, fetch `.../showings`.
              * @example 3f1b6c0d9a27e854
              */
             showings_version?: string | null;
             /**
-             * @description Whether nobody who came in now would find a seat: all are taken, kept, or not
-             *     sold any more. What is held may come back.
+             * @description Whether a visitor entering now would find no seat, because all are taken, reserved or no longer on sale.
+             *     Held seats may become available again.
              * @example false
              */
             sold_out: boolean;
@@ -3684,7 +3675,7 @@ export interface components {
             /** @example Northern Lights: the concert film */
             title: string;
             /**
-             * @description The same in other languages, where it is known.
+             * @description Translations of the title, if any.
              * @example {
              *       "ko": "노던 라이츠"
              *     }
@@ -3698,10 +3689,10 @@ export interface components {
              */
             waiting: number;
         };
-        /** @description Which seats a hold shall have. */
+        /** @description A hold's new seats. */
         SwapBody: {
             /**
-             * @description All of them, by `seat_guid`; seats that it has already may be among them.
+             * @description All seats after the swap, by `seat_guid`. Can include seats that the hold already has.
              * @example [
              *       "G8",
              *       "G9"
@@ -3711,13 +3702,13 @@ export interface components {
             /** @description As for a new hold. */
             wheelchair?: boolean;
         };
-        /** @description A ticket as it is now. */
+        /** @description A queue ticket's current state. */
         TicketAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /**
              * Format: int32
-             * @description The rank in line; none in the lobby.
+             * @description Rank in the queue; null in the lobby.
              * @example 1251
              */
             number: number | null;
@@ -3729,11 +3720,11 @@ export interface components {
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
-        /** @description Where a ticket stands. */
+        /** @description A queue ticket's state and position. */
         TicketDocument: {
             /**
              * Format: int32
-             * @description How many present visitors are ahead; only in line.
+             * @description Number of present visitors ahead. Only while queueing.
              * @example 842
              */
             ahead: number | null;
@@ -3741,43 +3732,41 @@ export interface components {
             as_of: string;
             /**
              * Format: double
-             * @description How likely a seat is free when the turn comes, from 0 to 1 in tenths, by
-             *     what those before took; only while waiting, and once some have been.
+             * @description Probability that a seat is free on admission, from 0 to 1 in tenths, based on what earlier visitors took.
+             *     Only while waiting, and once some visitors have had their turn.
              * @example 0.6
              */
             chance: number | null;
             /**
              * Format: date-time
-             * @description Until when to enter; only once admitted.
+             * @description Deadline to enter. Only once admitted.
              */
             enter_by?: string | null;
             eta: components["schemas"]["Eta"] | null;
             /**
              * Format: date-time
-             * @description Until when to leave; only inside.
+             * @description Deadline to leave. Only while inside.
              */
             leave_by?: string | null;
-            /** @description Who took the place over: the same person, with another ticket. */
+            /** @description The same person's other ticket, which took over this place. */
             moved_to?: string | null;
             /**
              * Format: int32
-             * @description The rank in line; null in the lobby.
+             * @description Rank in the queue; null in the lobby.
              * @example 2100
              */
             number: number | null;
             /**
              * Format: int32
-             * @description When to ask again, in milliseconds, and `poll_jitter` of the opening's
-             *     status more; seldom far back in the line. In between the status tells
-             *     enough: of those who were ahead about as many are left as there are
-             *     numbers between `serving_number` and this one, and when it is reached
-             *     the turn may have come.
+             * @description Polling interval in milliseconds, longer further back in the queue. Add the status's `poll_jitter`. Between
+             *     polls, use the status: the gap between `serving_number` and this ticket's number approximates how many
+             *     visitors are still ahead, and once it closes the visitor may have been admitted.
              * @example 2084
              */
             poll_after_ms: number;
             /**
              * Format: int32
-             * @description How many present visitors are ahead, plus one; only in line.
+             * @description Number of present visitors ahead, plus one. Only while queueing.
              * @example 843
              */
             position: number | null;
@@ -3789,50 +3778,50 @@ export interface components {
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
         };
-        /** @description The requests of the last half minute. */
+        /** @description Request statistics for the last 30 seconds. */
         Traffic: {
             /**
              * Format: double
-             * @description Answers with a status from 500 on.
+             * @description Responses per second with status 500 or above.
              */
             errors_per_s: number;
             /**
              * Format: double
-             * @description Of how many seconds exactly.
+             * @description Exact length of the period in seconds.
              */
             over_s: number;
             /**
              * Format: double
-             * @description 99 of 100 took at most so long, in the metrics' steps; the last, 5,000, also stands for more.
+             * @description 99th percentile latency, as a histogram bucket bound. The last bucket, 5,000, includes slower requests.
              */
             p99_ms: number | null;
             proxy: components["schemas"]["HidingProxy"] | null;
             /** Format: double */
             requests_per_s: number;
         };
-        /** @description How far a view is. */
+        /** @description A view's position and lag. */
         ViewDocument: {
             /**
              * Format: int64
-             * @description How many records the log has more; null: nobody ever looked.
+             * @description Lag behind the log, in records; null if never measured.
              * @example 0
              */
             behind: number | null;
             /**
              * Format: int64
-             * @description The next offset of the opening's partition that it applies.
+             * @description The next offset that the view will apply from the opening's partition.
              * @example 1042
              */
             position: number;
             /**
              * Format: date-time
-             * @description When its projector looked. Every second while it runs: an old time
-             *     says that nobody knows how far the view is behind.
+             * @description When the projector last measured the lag, which it does every second while running. An old timestamp means
+             *     that the current lag is unknown.
              * @example 2026-03-01T11:04:32Z
              */
             seen_at: string | null;
         };
-        /** @description How far the views of the opening's partition are. */
+        /** @description The position and lag of the views of the opening's partition. */
         ViewsDocument: {
             /** @example 3.1042 */
             as_of: string;
@@ -3842,7 +3831,7 @@ export interface components {
              * @example 2026-03-01T11:04:32.118Z
              */
             server_time: string;
-            /** @description By projection: `queue`, `booking`, and whichever others run. */
+            /** @description By projection: `queue`, `booking`, and any others that are running. */
             views: {
                 [key: string]: components["schemas"]["ViewDocument"];
             };
@@ -3852,46 +3841,45 @@ export interface components {
             /** @example 3.1042 */
             as_of: string;
             /**
-             * @description The `cursor` of the next page; null after the last.
+             * @description The `cursor` of the next page; null on the last page.
              * @example null
              */
             next: string | null;
             /**
              * Format: int64
-             * @description On the first page alone: how many all pages have.
+             * @description Total number of rows across all pages. Only on the first page.
              */
             total?: number | null;
             visitors: components["schemas"]["ListedVisitor"][];
         };
-        /** @description How one instance fares. */
+        /** @description One instance's health. */
         VitalsDocument: components["schemas"]["Traffic"] & {
             /**
              * Format: int64
-             * @description By how much at least its clock differs from the database's; null without one that answers.
+             * @description Lower bound of the clock skew relative to the database; null if no database responds.
              */
             clock_off_ms: number | null;
             /**
              * Format: uuid
-             * @description Tells it from others, until it ends.
+             * @description Instance id, stable until the process exits.
              */
             instance: string;
             /** @description `serve`, `command`, `query` or `projector`. */
             role: string;
             /** Format: date-time */
             server_time: string;
-            /** @description The parts of which `/health/ready` tells a fault. */
+            /** @description Components for which `/health/ready` reports a fault. */
             unwell: string[];
         };
         /**
-         * @description Somebody in line whose turn is expected in about a minute.
+         * @description A waiting visitor whose admission is expected in about a minute.
          *
-         *     Who notes when the serving number reaches theirs knows how good estimates
-         *     are.
+         *     Record when the serving number reaches their number to measure the accuracy of estimates.
          */
         WatchedDocument: {
             /**
              * Format: int32
-             * @description How many present visitors are ahead.
+             * @description Number of present visitors ahead.
              * @example 609
              */
             ahead: number;
@@ -3902,11 +3890,11 @@ export interface components {
              */
             number: number;
         };
-        /** @description A webhook that waits, or that is not sent again by itself. */
+        /** @description A pending or dead-lettered webhook. */
         WebhookDocument: {
             /**
              * Format: int32
-             * @description How often it was sent in vain.
+             * @description Number of failed delivery attempts.
              * @example 3
              */
             attempts: number;
@@ -3922,7 +3910,7 @@ export interface components {
             id: string;
             /**
              * Format: date-time
-             * @description Since when it waits: when it happened, or when it was redriven.
+             * @description When it was queued: the time of the event, or of the redrive.
              * @example 2026-03-01T11:02:00Z
              */
             since: string;
@@ -3960,7 +3948,7 @@ export interface operations {
                     "application/json": components["schemas"]["KeySetAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -3969,7 +3957,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -3978,7 +3966,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4007,7 +3995,7 @@ export interface operations {
                     "application/json": components["schemas"]["KeySetAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4016,7 +4004,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no receipts are given */
+            /** @description Problem `not-found`: receipts are disabled */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4025,7 +4013,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -4034,7 +4022,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4054,7 +4042,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description It is a key of staff */
+            /** @description The key is a valid staff key */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4063,7 +4051,7 @@ export interface operations {
                     "application/json": components["schemas"]["ConsoleDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4090,7 +4078,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4114,7 +4102,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What became of each, in order */
+            /** @description The result of each heartbeat, in request order */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4123,7 +4111,7 @@ export interface operations {
                     "application/json": components["schemas"]["HeardTogetherAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4132,7 +4120,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -4159,7 +4147,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description More than 256. Problem `invalid` names the field */
+            /** @description More than 256 heartbeats. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4168,7 +4156,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4188,7 +4176,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Withdrawn ones too */
+            /** @description All keys, including revoked ones */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4248,7 +4236,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Made; other instances take it after two seconds */
+            /** @description Created; other instances accept it after two seconds */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -4342,7 +4330,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Withdrawn; other instances refuse it after two seconds */
+            /** @description Revoked; other instances reject it after two seconds */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4410,17 +4398,17 @@ export interface operations {
     openings: {
         parameters: {
             query?: {
-                /** @description `false`: those that are on or to come; `true`: the others */
+                /** @description `false`: current and upcoming openings; `true`: closed ones */
                 closed?: boolean;
-                /** @description `true`: each status without its list of showings */
+                /** @description `true`: omit the list of showings from each status */
                 compact?: boolean;
-                /** @description `true`: rehearsals too */
+                /** @description `true`: include rehearsals */
                 rehearsals?: boolean;
-                /** @description A page of so many, at most 100 */
+                /** @description Page size, at most 100 */
                 limit?: number;
-                /** @description `next` of the page before */
+                /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -4429,7 +4417,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The openings, each as its own status */
+            /** @description The status of each opening */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4445,7 +4433,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4454,7 +4442,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: no page has so many */
+            /** @description Problem `invalid`: the page size is out of range */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4463,7 +4451,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4477,9 +4465,9 @@ export interface operations {
     status: {
         parameters: {
             query?: {
-                /** @description `true`: `showings_version` instead of what is in `showings` */
+                /** @description `true`: return `showings_version` and leave `showings` empty */
                 compact?: boolean;
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -4490,7 +4478,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4506,7 +4494,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4515,7 +4503,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening by `as_of` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4524,7 +4512,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4538,7 +4526,7 @@ export interface operations {
     schedule: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
@@ -4554,7 +4542,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Was scheduled by the same request before; the opening as it is now */
+            /** @description Already scheduled by the same request; returns the current opening */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4572,7 +4560,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4581,7 +4569,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -4590,7 +4578,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -4599,7 +4587,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -4626,7 +4614,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`: the id is another opening's. Problem `invalid` names the field */
+            /** @description Problem `id-reused`: another opening has this id. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4635,7 +4623,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4649,7 +4637,7 @@ export interface operations {
     reschedule: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -4666,7 +4654,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The opening as it is now */
+            /** @description The current opening */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4675,7 +4663,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4684,7 +4672,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -4693,7 +4681,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -4720,7 +4708,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -4747,7 +4735,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4756,7 +4744,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4780,7 +4768,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Newest first; none where there is no such opening */
+            /** @description Newest first; empty if the opening does not exist */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4789,7 +4777,7 @@ export interface operations {
                     "application/json": components["schemas"]["ActsDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4816,7 +4804,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4830,13 +4818,13 @@ export interface operations {
     admit: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
             path: {
                 opening: string;
-                /** @description Made by the client */
+                /** @description Client-generated id */
                 admission: string;
             };
             cookie?: never;
@@ -4847,7 +4835,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Were admitted by the same request before */
+            /** @description Already admitted by the same request */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4856,7 +4844,7 @@ export interface operations {
                     "application/json": components["schemas"]["AdmissionAnswer"];
                 };
             };
-            /** @description Admitted; perhaps fewer than asked for */
+            /** @description Admitted, possibly fewer than requested */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -4865,7 +4853,7 @@ export interface operations {
                     "application/json": components["schemas"]["AdmissionAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4874,7 +4862,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -4883,7 +4871,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -4910,7 +4898,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -4937,7 +4925,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4946,7 +4934,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -4960,7 +4948,7 @@ export interface operations {
     bring: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
@@ -4975,7 +4963,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The draw has it, now or before; the opening */
+            /** @description Accepted, now or earlier; returns the opening */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4984,7 +4972,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -4993,7 +4981,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -5002,7 +4990,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -5020,7 +5008,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `no-beacon`: none was named; `wrong-state`: the lobby is not closed yet, or the opening is over */
+            /** @description Problem `no-beacon`: the opening has no beacon; `wrong-state`: the lobby is still open, or the opening has ended */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5029,7 +5017,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -5056,7 +5044,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid` names the field */
+            /** @description Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5065,7 +5053,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5079,29 +5067,29 @@ export interface operations {
     bookings: {
         parameters: {
             query?: {
-                /** @description Of this showing */
+                /** @description Filter by showing */
                 showing?: string;
-                /** @description Of this visitor; all zeros: of the house */
+                /** @description Filter by queue ticket; all zeros selects the house */
                 ticket?: string;
-                /** @description With this seat, by its id */
+                /** @description Filter by seat id */
                 seat?: string;
                 /** @description `booked` or `cancelled` */
                 state?: string;
-                /** @description Of this payment */
+                /** @description Filter by payment reference */
                 payment_reference?: string;
-                /** @description Called so, as people write it */
+                /** @description Filter by booking reference, as typed by a user */
                 reference?: string;
                 /** @description `yes`, `no`, or `twice` */
                 checked_in?: string;
-                /** @description A page of so many, at most 1,000 */
+                /** @description Page size, at most 1,000 */
                 limit?: number;
-                /** @description `next` of the page before */
+                /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description `json`, or `csv`: all rows at once, as a file that Excel opens in every language */
+                /** @description `json`, or `csv` for all rows in one file that Excel opens in any locale */
                 format?: string;
-                /** @description `point`, or `comma`: how amounts are written in a file */
+                /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -5112,7 +5100,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As they are now, by id */
+            /** @description Current state, ordered by id */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5122,7 +5110,7 @@ export interface operations {
                     "text/csv": string;
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5149,7 +5137,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: no page has so many */
+            /** @description Problem `invalid`: the page size is out of range */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5158,7 +5146,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5172,20 +5160,20 @@ export interface operations {
     booking: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
             path: {
                 opening: string;
-                /** @description Its UUID, or its reference, e.g. `K7M-4QXA`, as people write it */
+                /** @description Booking UUID, or reference as typed by a user, e.g. `K7M-4QXA` */
                 booking: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5194,7 +5182,7 @@ export interface operations {
                     "application/json": components["schemas"]["BookingDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5212,7 +5200,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such booking for you by `as_of` */
+            /** @description Problem `not-found`: no such booking is visible to the caller at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5221,7 +5209,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5238,7 +5226,7 @@ export interface operations {
             header?: never;
             path: {
                 opening: string;
-                /** @description Made by the client */
+                /** @description Client-generated id */
                 booking: string;
             };
             cookie?: never;
@@ -5249,7 +5237,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Was booked before; the booking as it is now */
+            /** @description Already booked; returns the current booking */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5267,7 +5255,7 @@ export interface operations {
                     "application/json": components["schemas"]["BookingAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5276,7 +5264,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -5285,7 +5273,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `merchant-confirms`. Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `merchant-confirms`. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -5294,7 +5282,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening`; `unknown-hold`, also when it is another visitor's, is final */
+            /** @description Problem `unknown-opening`; `unknown-hold` (also for another visitor's hold), which is final */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5303,7 +5291,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `refund-due` with booking, hold, payment reference and reason (seats-taken, too-late, hold-released, already-booked, other-seats, too-many-seats); final. For a visitor instead `hold-over`, `hold-booked` or, after the hold's end, `too-many-seats`. `id-in-use` */
+            /** @description Problem `refund-due` with booking, hold, payment reference and reason (seats-taken, too-late, hold-released, already-booked, other-seats, too-many-seats), which is final; `id-in-use`. Instead of a refund, a visitor gets `hold-over`, `hold-booked` or, after the hold has ended, `too-many-seats` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5312,7 +5300,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -5339,7 +5327,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`; `invalid` where `seats` are missing and must be there. Problem `invalid` names the field */
+            /** @description Problem `id-reused`; `invalid` if `seats` is required but missing. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5348,7 +5336,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5371,7 +5359,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Cancelled, now or before; the booking as it is now */
+            /** @description Cancelled, now or earlier; returns the current booking */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5380,7 +5368,7 @@ export interface operations {
                     "application/json": components["schemas"]["BookingAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5389,7 +5377,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -5398,7 +5386,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `merchant-cancels` with `until`: visitors cannot, or not any more. Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `merchant-cancels` with `until`: visitors cannot cancel, or the deadline has passed. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -5416,7 +5404,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -5425,7 +5413,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5439,7 +5427,7 @@ export interface operations {
     move_booking: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -5457,7 +5445,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The booking as it is now */
+            /** @description The current booking */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5466,7 +5454,7 @@ export interface operations {
                     "application/json": components["schemas"]["BookingAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5475,7 +5463,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -5484,7 +5472,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -5511,7 +5499,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -5538,7 +5526,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: another number of seats, or other prices; `unknown-seats`; `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `invalid`: the number of seats or their prices differ; `unknown-seats`; `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5547,7 +5535,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5574,7 +5562,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The same each time */
+            /** @description The code, which is the same for every request */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5583,7 +5571,7 @@ export interface operations {
                     "application/json": components["schemas"]["CodeAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5592,7 +5580,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -5601,7 +5589,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -5610,7 +5598,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-booking`; `not-found` where `receipt.keys` is not set */
+            /** @description Problem `unknown-opening` or `unknown-booking`; `not-found` if `receipt.keys` is not set */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5628,7 +5616,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -5655,7 +5643,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid` names the field */
+            /** @description Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5664,7 +5652,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5688,7 +5676,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Cancelled, now or before; the booking as it is now */
+            /** @description Cancelled, now or earlier; returns the current booking */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5697,7 +5685,7 @@ export interface operations {
                     "application/json": components["schemas"]["BookingAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5706,7 +5694,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -5715,7 +5703,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `merchant-cancels` with `until`: visitors cannot, or not any more. Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `merchant-cancels` with `until`: visitors cannot cancel, or the deadline has passed. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -5733,7 +5721,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -5742,7 +5730,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-seats`: never of this booking */
+            /** @description Problem `unknown-seats`: the seat was never part of this booking */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5751,7 +5739,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5765,13 +5753,13 @@ export interface operations {
     check_in: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
             path: {
                 opening: string;
-                /** @description Made by the client */
+                /** @description Client-generated id */
                 check_in: string;
             };
             cookie?: never;
@@ -5788,7 +5776,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Was asked under this id before */
+            /** @description Already processed under this id */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5797,7 +5785,7 @@ export interface operations {
                     "application/json": components["schemas"]["GuestsAnswer"];
                 };
             };
-            /** @description Let them in */
+            /** @description Checked in; let the guests enter */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -5806,7 +5794,7 @@ export interface operations {
                     "application/json": components["schemas"]["GuestsAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5815,7 +5803,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -5824,7 +5812,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -5833,7 +5821,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-booking`; for a code `not-found` where `receipt.keys` is not set */
+            /** @description Problem `unknown-opening` or `unknown-booking`; `not-found` for a code if `receipt.keys` is not set */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5851,7 +5839,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -5878,7 +5866,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: a mistyped reference, or a code that is not ours; `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `invalid`: a mistyped reference, or a code that this usher did not issue; `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5887,7 +5875,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -5901,7 +5889,7 @@ export interface operations {
     close: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -5918,7 +5906,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is so, now or before; the opening */
+            /** @description Applied, now or earlier; returns the opening */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5927,7 +5915,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -5936,7 +5924,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -5945,7 +5933,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -5972,7 +5960,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -5999,7 +5987,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6008,7 +5996,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6034,7 +6022,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The booking as it is now */
+            /** @description The current booking */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6043,7 +6031,7 @@ export interface operations {
                     "application/json": components["schemas"]["CodedAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6052,7 +6040,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening`; `unknown-booking`: this opening has none with such a code; `not-found` where `receipt.keys` is not set */
+            /** @description Problem `unknown-opening`; `unknown-booking`: no booking in this opening has this code; `not-found` if `receipt.keys` is not set */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6070,7 +6058,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -6097,7 +6085,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid` names the field */
+            /** @description Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6106,7 +6094,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6120,7 +6108,7 @@ export interface operations {
     drain: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -6137,7 +6125,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is so, now or before; the opening */
+            /** @description Applied, now or earlier; returns the opening */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6146,7 +6134,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6155,7 +6143,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -6164,7 +6152,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -6191,7 +6179,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -6218,7 +6206,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6227,7 +6215,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6241,7 +6229,7 @@ export interface operations {
     draw: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -6252,7 +6240,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description What is known by now */
+            /** @description The data published so far */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6268,7 +6256,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6277,7 +6265,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening by `as_of` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6286,7 +6274,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6300,7 +6288,7 @@ export interface operations {
     cohort: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -6327,7 +6315,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6336,7 +6324,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening, or its lobby is not closed, by `as_of` */
+            /** @description Problem `not-found`: no such opening, or its lobby is still open, at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6345,7 +6333,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6369,7 +6357,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6378,7 +6366,7 @@ export interface operations {
                     "application/json": components["schemas"]["FlowDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6405,7 +6393,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening by `as_of` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6414,7 +6402,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6428,23 +6416,23 @@ export interface operations {
     holds: {
         parameters: {
             query?: {
-                /** @description Of this showing */
+                /** @description Filter by showing */
                 showing?: string;
-                /** @description Of this visitor; all zeros: of the house */
+                /** @description Filter by queue ticket; all zeros selects the house */
                 ticket?: string;
-                /** @description With this seat, by its id */
+                /** @description Filter by seat id */
                 seat?: string;
                 /** @description `live`, `released`, `expired` or `booked` */
                 state?: string;
-                /** @description A page of so many, at most 1,000 */
+                /** @description Page size, at most 1,000 */
                 limit?: number;
-                /** @description `next` of the page before */
+                /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description `json`, or `csv`: all rows at once, as a file that Excel opens in every language */
+                /** @description `json`, or `csv` for all rows in one file that Excel opens in any locale */
                 format?: string;
-                /** @description `point`, or `comma`: how amounts are written in a file */
+                /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -6455,7 +6443,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As they are now, by id */
+            /** @description Current state, ordered by id */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6465,7 +6453,7 @@ export interface operations {
                     "text/csv": string;
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6492,7 +6480,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: no page has so many */
+            /** @description Problem `invalid`: the page size is out of range */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6501,7 +6489,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6515,7 +6503,7 @@ export interface operations {
     read_hold: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -6527,7 +6515,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6536,7 +6524,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6554,7 +6542,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such hold for you by `as_of` */
+            /** @description Problem `not-found`: no such hold is visible to the caller at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6563,7 +6551,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6580,7 +6568,7 @@ export interface operations {
             header?: never;
             path: {
                 opening: string;
-                /** @description Made by the client */
+                /** @description Client-generated id */
                 hold: string;
             };
             cookie?: never;
@@ -6591,7 +6579,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Was held by the same request before; the hold as it is now */
+            /** @description Already held by the same request; returns the current hold */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6609,7 +6597,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6618,7 +6606,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -6627,7 +6615,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-inside`. Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `not-inside`. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -6645,7 +6633,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken` names each seat and why (held, booked, blocked, not_for_you), and the nearest `alternative` of the same size, or null if there is none or no time to look for it, and what people call all of these as `places`; `place-rule` names each of the `seats` that a rule is about with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first one also as `rule`, and the `alternative`; `sale-over` when the showing is not sold any more (`until`); `no-such-choice` when there are no such best seats, with `free` and the relaxation that `would_do`; `too-many-seats`; `too-late-to-hold` after the visit's own end (`until`), when it goes on only for the holds that it has; `too-many-choices`; `id-in-use`; `wrong-state` */
+            /** @description Problem `seats-taken` lists each seat with a reason (held, booked, blocked, not_for_you), the nearest `alternative` of the same size (null if there is none or no time to search), and the labels of all these seats as `places`; `place-rule` lists the affected `seats`, each with its `rule` (no_single_seat, wheelchair_kept, companion_with_wheelchair, house_kept), the first rule again as `rule`, and the `alternative`; `sale-over` if sales for the showing have ended (`until`); `no-such-choice` if no best seats match, with `free` and a relaxation that would succeed (`would_do`); `too-many-seats`; `too-late-to-hold` after the visit's deadline (`until`), when it continues only for its existing holds; `too-many-choices`; `id-in-use`; `wrong-state` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6654,7 +6642,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `gone`: the visit is over. Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `gone`: the visit has ended. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -6681,7 +6669,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-seats` names them; `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `unknown-seats` lists the seats; `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6690,7 +6678,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6713,7 +6701,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Released, now or before; the hold as it is now */
+            /** @description Released, now or earlier; returns the current hold */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6722,7 +6710,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6731,7 +6719,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -6740,7 +6728,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -6749,7 +6737,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-hold`, also when it is another visitor's */
+            /** @description Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold) */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6767,7 +6755,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -6776,7 +6764,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6805,7 +6793,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Swapped, now or before; the hold as it is now */
+            /** @description Swapped, now or earlier; returns the current hold */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6814,7 +6802,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6823,7 +6811,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -6832,7 +6820,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-inside`. Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `not-inside`. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -6841,7 +6829,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening`, or `unknown-hold`, also when it is another visitor's */
+            /** @description Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold) */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6850,7 +6838,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken`, `place-rule` or `too-many-seats` or `too-many-choices` as for a new hold, or `sale-over`; `payment-under-way`: the seats are being paid for; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state` */
+            /** @description Problem `seats-taken`, `place-rule`, `too-many-seats` or `too-many-choices` as for a new hold; `sale-over`; `payment-under-way`: a payment is in progress; `hold-over`; `hold-booked`; `id-in-use`; `wrong-state` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6859,7 +6847,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `gone`: the visit is over. Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `gone`: the visit has ended. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -6886,7 +6874,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-seats` names them; `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `unknown-seats` lists the seats; `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6895,7 +6883,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -6913,7 +6901,7 @@ export interface operations {
             path: {
                 opening: string;
                 hold: string;
-                /** @description Made by the client */
+                /** @description Client-generated id */
                 extension: string;
             };
             cookie?: never;
@@ -6924,7 +6912,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Was extended by the same request before */
+            /** @description Already extended by the same request */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -6933,7 +6921,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldAnswer"];
                 };
             };
-            /** @description Extended; the hold as it is now */
+            /** @description Extended; returns the current hold */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -6942,7 +6930,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -6951,7 +6939,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -6960,7 +6948,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -6969,7 +6957,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-hold`, also when it is another visitor's */
+            /** @description Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold) */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6987,7 +6975,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -7014,7 +7002,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7023,7 +7011,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7041,7 +7029,7 @@ export interface operations {
             path: {
                 opening: string;
                 hold: string;
-                /** @description One attempt to pay; made by the client */
+                /** @description Client-generated id of one payment attempt */
                 payment: string;
             };
             cookie?: never;
@@ -7052,7 +7040,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Was begun by the same request before */
+            /** @description Already started by the same request */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7061,7 +7049,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldAnswer"];
                 };
             };
-            /** @description Under way; the hold as it is now */
+            /** @description Payment started; returns the current hold */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -7070,7 +7058,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7079,7 +7067,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `pass-refused` with a reason: expired, audience, unknown-key, signature, algorithm, issuer or malformed. Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -7088,7 +7076,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -7097,7 +7085,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-hold`, also when it is another visitor's */
+            /** @description Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold) */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7106,7 +7094,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `hold-over`, `hold-booked`, `too-many-choices` or `id-in-use`; `too-many-seats`: with what the person has booked the payment would have to go back */
+            /** @description Problem `hold-over`, `hold-booked`, `too-many-choices` or `id-in-use`; `too-many-seats`: given the person's existing bookings, the payment would have to be refunded */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7115,7 +7103,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -7142,7 +7130,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7151,7 +7139,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7165,7 +7153,7 @@ export interface operations {
     end: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
@@ -7178,7 +7166,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Ended, now or before; the hold as it is now */
+            /** @description Ended, now or earlier; returns the current hold */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7187,7 +7175,7 @@ export interface operations {
                     "application/json": components["schemas"]["HoldAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7196,7 +7184,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -7205,7 +7193,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -7223,7 +7211,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -7232,7 +7220,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7246,7 +7234,7 @@ export interface operations {
     set_message: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
@@ -7270,7 +7258,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7279,7 +7267,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -7288,7 +7276,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -7306,7 +7294,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -7333,7 +7321,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid` names the field */
+            /** @description Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7342,7 +7330,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7356,7 +7344,7 @@ export interface operations {
     pause: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -7373,7 +7361,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is so, now or before; the opening */
+            /** @description Applied, now or earlier; returns the opening */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7382,7 +7370,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7391,7 +7379,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -7400,7 +7388,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -7427,7 +7415,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -7454,7 +7442,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7463,7 +7451,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7477,7 +7465,7 @@ export interface operations {
     plan: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -7489,7 +7477,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As it was added */
+            /** @description The plan as it was added */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7505,7 +7493,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7514,7 +7502,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such plan by `as_of` */
+            /** @description Problem `not-found`: no such plan at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7523,7 +7511,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7537,7 +7525,7 @@ export interface operations {
     add_plan: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
@@ -7553,7 +7541,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Was added by the same request before */
+            /** @description Already added by the same request */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7571,7 +7559,7 @@ export interface operations {
                     "application/json": components["schemas"]["PlanAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7580,7 +7568,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -7589,7 +7577,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -7616,7 +7604,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -7643,7 +7631,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`: a plan never changes. Problem `invalid` names the field */
+            /** @description Problem `id-reused`: plans are immutable. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7652,7 +7640,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7676,7 +7664,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As they are now */
+            /** @description Current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7685,7 +7673,7 @@ export interface operations {
                     "application/json": components["schemas"]["PolicyDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7712,7 +7700,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening by `as_of` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7721,7 +7709,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7735,7 +7723,7 @@ export interface operations {
     change_policy: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -7746,7 +7734,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        /** @description The rules that change; null brings a rule's default back */
+        /** @description The rules to change; null resets a rule to its default */
         requestBody: {
             content: {
                 /**
@@ -7759,7 +7747,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The opening with its rules */
+            /** @description The opening with its policy */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7768,7 +7756,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7777,7 +7765,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -7786,7 +7774,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -7813,7 +7801,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -7840,7 +7828,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7849,7 +7837,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7863,25 +7851,25 @@ export interface operations {
     refunds: {
         parameters: {
             query?: {
-                /** @description Of this showing */
+                /** @description Filter by showing */
                 showing?: string;
-                /** @description Of this visitor; all zeros: of the house */
+                /** @description Filter by queue ticket; all zeros selects the house */
                 ticket?: string;
-                /** @description With this seat, by its id */
+                /** @description Filter by seat id */
                 seat?: string;
                 /** @description `due` or `paid` */
                 state?: string;
-                /** @description Of this payment */
+                /** @description Filter by payment reference */
                 payment_reference?: string;
-                /** @description A page of so many, at most 1,000 */
+                /** @description Page size, at most 1,000 */
                 limit?: number;
-                /** @description `next` of the page before */
+                /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description `json`, or `csv`: all rows at once, as a file that Excel opens in every language */
+                /** @description `json`, or `csv` for all rows in one file that Excel opens in any locale */
                 format?: string;
-                /** @description `point`, or `comma`: how amounts are written in a file */
+                /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -7892,7 +7880,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As they are now, by id */
+            /** @description Current state, ordered by id */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7902,7 +7890,7 @@ export interface operations {
                     "text/csv": string;
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7929,7 +7917,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: no page has so many */
+            /** @description Problem `invalid`: the page size is out of range */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7938,7 +7926,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -7952,20 +7940,20 @@ export interface operations {
     pay_back: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
             path: {
                 opening: string;
-                /** @description As the list of refunds names it */
+                /** @description Id from the list of refunds */
                 refund: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description Somebody had marked it before */
+            /** @description Already marked as paid */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -7983,7 +7971,7 @@ export interface operations {
                     "application/json": components["schemas"]["PaidBackAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -7992,7 +7980,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -8001,7 +7989,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -8019,7 +8007,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -8028,7 +8016,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8042,7 +8030,7 @@ export interface operations {
     report: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -8053,7 +8041,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8062,7 +8050,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningReport"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8089,7 +8077,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening by `as_of` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8098,7 +8086,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8112,7 +8100,7 @@ export interface operations {
     resume: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -8129,7 +8117,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It is so, now or before; the opening */
+            /** @description Applied, now or earlier; returns the opening */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8138,7 +8126,7 @@ export interface operations {
                     "application/json": components["schemas"]["OpeningAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8147,7 +8135,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -8156,7 +8144,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -8183,7 +8171,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -8210,7 +8198,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8219,7 +8207,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8233,7 +8221,7 @@ export interface operations {
     sales: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -8244,7 +8232,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8253,7 +8241,7 @@ export interface operations {
                     "application/json": components["schemas"]["Sales"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8280,7 +8268,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening by `as_of` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8289,7 +8277,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8303,7 +8291,7 @@ export interface operations {
     showings: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -8314,7 +8302,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As they are now */
+            /** @description Current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8330,7 +8318,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8339,7 +8327,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening by `as_of` */
+            /** @description Problem `not-found`: no such opening at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8348,7 +8336,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8362,7 +8350,7 @@ export interface operations {
     add_showing: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header?: never;
@@ -8378,7 +8366,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Was added by the same request before */
+            /** @description Already added by the same request */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8396,7 +8384,7 @@ export interface operations {
                     "application/json": components["schemas"]["ShowingAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8405,7 +8393,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -8414,7 +8402,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -8441,7 +8429,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -8468,7 +8456,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`: the showing is there already, and is changed by PATCH. Problem `invalid` names the field */
+            /** @description Problem `id-reused`: the showing already exists; use PATCH to change it. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8477,7 +8465,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8491,7 +8479,7 @@ export interface operations {
     change_showing: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -8509,7 +8497,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The showing as it is now */
+            /** @description The current showing */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8518,7 +8506,7 @@ export interface operations {
                     "application/json": components["schemas"]["ShowingAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8527,7 +8515,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -8536,7 +8524,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -8554,7 +8542,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `hall-in-use` names a seat that the plan does not keep */
+            /** @description Problem `hall-in-use` identifies a seat that the new plan does not preserve */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -8563,7 +8551,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -8590,7 +8578,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8599,7 +8587,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8613,11 +8601,11 @@ export interface operations {
     seats: {
         parameters: {
             query?: {
-                /** @description A `version` of an earlier answer */
+                /** @description `version` from an earlier response */
                 since?: number;
-                /** @description `true`: the whole map as `states`, a letter for each seat */
+                /** @description `true`: return the whole map as `states`, one letter per seat */
                 compact?: boolean;
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -8629,7 +8617,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As they are now */
+            /** @description Current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8645,7 +8633,7 @@ export interface operations {
                 };
                 content?: never;
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8654,7 +8642,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such showing, or it never had version `since`, by `as_of` */
+            /** @description Problem `not-found`: no such showing, or it never had version `since`, at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8663,7 +8651,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: `since` with `compact` */
+            /** @description Problem `invalid`: `since` cannot be combined with `compact` */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8672,7 +8660,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8686,7 +8674,7 @@ export interface operations {
     change_seats: {
         parameters: {
             query?: {
-                /** @description Why: in the log for good, and in reports; nobody's personal data */
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
             header: {
@@ -8712,7 +8700,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The showing; its seats are as asked for */
+            /** @description Seats updated; returns the showing */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8721,7 +8709,7 @@ export interface operations {
                     "application/json": components["schemas"]["ShowingAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8730,7 +8718,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -8739,7 +8727,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -8757,7 +8745,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `seats-taken` names each seat that somebody has */
+            /** @description Problem `seats-taken` lists each held or booked seat */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -8766,7 +8754,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -8793,7 +8781,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-seats` names them; `invalid`; `id-reused`. Problem `invalid` names the field */
+            /** @description Problem `unknown-seats` lists the seats; `invalid`; `id-reused`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8802,7 +8790,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8816,7 +8804,7 @@ export interface operations {
     seat: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -8829,7 +8817,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8838,7 +8826,7 @@ export interface operations {
                     "application/json": components["schemas"]["StaffSeatDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8865,7 +8853,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such showing or seat by `as_of` */
+            /** @description Problem `not-found`: no such showing or seat at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8874,7 +8862,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8888,7 +8876,7 @@ export interface operations {
     ticket: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -8900,7 +8888,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8909,7 +8897,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -8918,7 +8906,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such ticket by `as_of` */
+            /** @description Problem `not-found`: no such ticket at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8927,7 +8915,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -8954,7 +8942,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Had joined before; the ticket as it is now */
+            /** @description Already joined; returns the current ticket */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8963,7 +8951,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketAnswer"];
                 };
             };
-            /** @description Joined; no number yet in the lobby */
+            /** @description Joined; tickets in the lobby have no number yet */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -8972,7 +8960,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9008,7 +8996,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `subjects-destroyed`: the opening is long over. Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `subjects-destroyed`: the opening ended long ago, and its subject key was destroyed. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -9035,7 +9023,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid` names the field */
+            /** @description Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9044,7 +9032,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `too-many-joins`: from one address, or into one opening; `RateLimit` headers say the limit */
+            /** @description Problem `too-many-joins`: the per-address or per-opening rate limit was exceeded; `RateLimit` headers give the limit */
             429: {
                 headers: {
                     [name: string]: unknown;
@@ -9053,7 +9041,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `claims-unavailable`. Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9076,7 +9064,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Left; the ticket as it is now */
+            /** @description Left; returns the current ticket */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9085,7 +9073,7 @@ export interface operations {
                     "application/json": components["schemas"]["TicketAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9094,7 +9082,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -9103,7 +9091,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -9121,7 +9109,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -9130,7 +9118,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9157,7 +9145,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Is inside already; with a fresh pass */
+            /** @description Already inside; returns a new pass */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9175,7 +9163,7 @@ export interface operations {
                     "application/json": components["schemas"]["EntryAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9184,7 +9172,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -9193,7 +9181,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-your-turn` with state, number, position and serving number. Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `not-your-turn` with state, number, position and serving number. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -9220,7 +9208,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `gone`: the visit is over. Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `gone`: the visit has ended. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -9247,7 +9235,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid` names the field */
+            /** @description Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9256,7 +9244,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9279,7 +9267,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Left the seat window, now or before */
+            /** @description Left the seat window, now or earlier */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9288,7 +9276,7 @@ export interface operations {
                     "application/json": components["schemas"]["EntryAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9297,7 +9285,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -9306,7 +9294,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-inside`. Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `not-inside`. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -9324,7 +9312,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -9333,7 +9321,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9347,7 +9335,7 @@ export interface operations {
     history: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -9359,7 +9347,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description So far */
+            /** @description The history so far */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9368,7 +9356,7 @@ export interface operations {
                     "application/json": components["schemas"]["HistoryDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9395,7 +9383,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such ticket by `as_of` */
+            /** @description Problem `not-found`: no such ticket at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9404,7 +9392,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9431,7 +9419,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Noted; the ticket's state by the log */
+            /** @description Recorded; returns the ticket's state according to the log */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9440,7 +9428,7 @@ export interface operations {
                     "application/json": components["schemas"]["PresenceAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9449,7 +9437,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -9458,7 +9446,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -9476,7 +9464,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `gone`: the ticket is done, left or spent. Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `gone`: the ticket is done, left or spent. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -9503,7 +9491,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid` names the field */
+            /** @description Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9512,7 +9500,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9526,7 +9514,7 @@ export interface operations {
     proof: {
         parameters: {
             query?: {
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -9547,7 +9535,7 @@ export interface operations {
                     "application/json": components["schemas"]["ProofDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9556,7 +9544,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: the ticket is not in the cohort, by `as_of` */
+            /** @description Problem `not-found`: the ticket is not in the cohort at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9565,7 +9553,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9592,7 +9580,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description As it is now */
+            /** @description A receipt for the current state */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9601,7 +9589,7 @@ export interface operations {
                     "application/json": components["schemas"]["ReceiptAnswer"];
                 };
             };
-            /** @description Problem `malformed` names the parameter or what is wrong with the JSON */
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9610,7 +9598,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unauthorized`: no credentials, or unknown ones */
+            /** @description Problem `unauthorized`: missing or unknown credentials */
             401: {
                 headers: {
                     [name: string]: unknown;
@@ -9619,7 +9607,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: others may, these credentials may not */
+            /** @description Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -9628,7 +9616,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `unknown-opening` or `unknown-ticket`; `not-found` where no receipts are given */
+            /** @description Problem `unknown-opening` or `unknown-ticket`; `not-found` if receipts are disabled */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9637,7 +9625,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: the opening has been closed, and its last showing over, for half a year */
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -9664,7 +9652,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid` names the field */
+            /** @description Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9673,7 +9661,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: repeat with the same id, not before `Retry-After` */
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9687,13 +9675,13 @@ export interface operations {
     updates: {
         parameters: {
             query?: {
-                /** @description Also tell what changes in its seats */
+                /** @description Also stream this showing's seat changes */
                 showing?: string;
                 /** @description `true`: a status has `showings_version` instead of `showings` */
                 compact?: boolean;
             };
             header?: {
-                /** @description The id of the last event that was seen */
+                /** @description Id of the last event received */
                 "Last-Event-ID"?: string | null;
             };
             path: {
@@ -9703,7 +9691,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Events, until the connection ends */
+            /** @description Event stream, until the connection closes */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9717,7 +9705,7 @@ export interface operations {
                     "text/event-stream": string;
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9726,7 +9714,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-found`: no such opening or showing by `as_of` */
+            /** @description Problem `not-found`: no such opening or showing at `as_of` */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9735,7 +9723,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `too-many-listeners`: poll meanwhile. Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `too-many-listeners`: fall back to polling. Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9757,7 +9745,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description By view */
+            /** @description Lag per view */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9766,7 +9754,7 @@ export interface operations {
                     "application/json": components["schemas"]["ViewsDocument"];
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9793,7 +9781,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9807,17 +9795,17 @@ export interface operations {
     visitors: {
         parameters: {
             query?: {
-                /** @description Who got so far and no further: `joined`, `admitted`, `entered`, `held` or `booked` */
+                /** @description Filter by the furthest stage reached: `joined`, `admitted`, `entered`, `held` or `booked` */
                 reached?: string;
-                /** @description A page of so many, at most 1,000 */
+                /** @description Page size, at most 1,000 */
                 limit?: number;
-                /** @description `next` of the page before */
+                /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description `json`, or `csv`: all rows at once, as a file that Excel opens in every language */
+                /** @description `json`, or `csv` for all rows in one file that Excel opens in any locale */
                 format?: string;
-                /** @description `point`, or `comma`: how amounts are written in a file */
+                /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
-                /** @description An `as_of`: wait until the answer has it */
+                /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
             header?: never;
@@ -9828,7 +9816,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description As they are now, by id */
+            /** @description Current state, ordered by id */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9838,7 +9826,7 @@ export interface operations {
                     "text/csv": string;
                 };
             };
-            /** @description Problem `malformed` names the parameter */
+            /** @description Problem `malformed` identifies the parameter */
             400: {
                 headers: {
                     [name: string]: unknown;
@@ -9865,7 +9853,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: no page has so many */
+            /** @description Problem `invalid`: the page size is out of range */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9874,7 +9862,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `view-behind`: the view has not what `after` names; `view-unavailable`: it cannot be read; `view-filling`: it was lost, and is made again. Ask again, not before `Retry-After` */
+            /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
             503: {
                 headers: {
                     [name: string]: unknown;
@@ -9896,7 +9884,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Each receiver of the settings */
+            /** @description One entry per configured receiver */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -9949,14 +9937,14 @@ export interface operations {
             header?: never;
             path: {
                 opening: string;
-                /** @description Its name in the settings */
+                /** @description Receiver name from the settings */
                 receiver: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description They wait again */
+            /** @description Queued for delivery again */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10025,7 +10013,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Checked; the files are good if there are no `faults` */
+            /** @description Checked; the files are valid if `faults` is empty */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10103,7 +10091,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Lines of JSON, and empty ones: `progress` each second, and last `report` or `failed` */
+            /** @description JSON Lines, with blank lines: `progress` every second, then `report` or `failed` */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10195,7 +10183,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Of the last half minute */
+            /** @description Figures for the last 30 seconds */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10242,7 +10230,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Of the last half minute */
+            /** @description Figures for the last 30 seconds */
             200: {
                 headers: {
                     [name: string]: unknown;

@@ -63,6 +63,11 @@ pub struct Progress {
 pub trait ProgressReader: Send + Sync + 'static {
     /// How far each projection of `partition` is.
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError>;
+
+    /// The same for at least the queue view, without depending on the other views' store.
+    async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
+        self.progress(partition).await
+    }
 }
 
 /// Looks where the log ends, and keeps it with each of `stores`, until told
@@ -125,6 +130,10 @@ pub struct Kept {
 
 #[async_trait]
 impl ProgressReader for Kept {
+    async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
+        Ok(vec![self.queues.progress(partition).await?])
+    }
+
     async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
         let query = sqlx::query(
             "SELECT projection, COALESCE(places.position, 0) AS position, log_end, seen_at

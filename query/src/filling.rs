@@ -159,7 +159,11 @@ impl Parts {
     /// Looks how far the views of `partition` are; whether they are filled. That a
     /// store is away is told by whoever reads it, and holds up nobody else.
     async fn look_at(&self, partition: Partition) -> bool {
-        let progress = tokio::time::timeout(SEEN_WITHIN, self.progress.progress(partition)).await;
+        let progress = match self.breaker.is_open() {
+            true => self.progress.queue_progress(partition),
+            false => self.progress.progress(partition),
+        };
+        let progress = tokio::time::timeout(SEEN_WITHIN, progress).await;
         let progress = progress.ok().and_then(Result::ok).unwrap_or_default();
         self.filling.look(partition, &progress, Instant::now())
     }

@@ -123,13 +123,18 @@ impl<T: Clone> Known<T> {
 }
 
 /// What is known of an opening's halls.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(crate) struct Halls {
     pub(crate) counts: Known<Arc<BTreeMap<ShowingId, SeatCounts>>>,
     pub(crate) showings: Known<Arc<Showings>>,
 }
 
 impl Halls {
+    /// The position that both the counts and the showings have reached.
+    pub(crate) fn position(&self) -> Offset {
+        self.counts.position.min(self.showings.position)
+    }
+
     /// How many seats are in `state`, over all showings.
     pub(crate) fn count(&self, state: SeatState) -> u64 {
         self.counts.value.values().filter_map(|counts| counts.get(&state)).sum()

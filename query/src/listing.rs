@@ -14,7 +14,7 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use utoipa::ToSchema;
 
-use crate::after::{After, Views};
+use crate::after::After;
 use crate::answer::Ready;
 use crate::cache::{Kept, LIFETIME, Slot, Wanted};
 use crate::state::{QueryState, away};
@@ -202,7 +202,7 @@ impl QueryState {
     pub(crate) async fn listed(&self, asked: ListQuery) -> Result<Arc<Kept<Listed>>, Problem> {
         let (asked, after) = asked.split()?;
         for partition in 0..self.config.partitions {
-            self.filled(partition, Views::Both).await?;
+            self.wait_for_status(partition, 0).await?;
         }
         let slot = self.lists.slot(&asked);
         let read = |wanted| {
@@ -216,7 +216,7 @@ impl QueryState {
             return Ok(listed);
         }
         for (partition, position) in seen() {
-            self.wait_for(partition, position, Views::Both).await?;
+            self.wait_for_status(partition, position).await?;
         }
         [&self.lists.all, &self.lists.current].into_iter().for_each(Slot::changed);
         slot.changed();

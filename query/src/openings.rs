@@ -13,8 +13,9 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
+use crate::after::After;
 use crate::answer::Ready;
+use crate::breaker;
 use crate::cache::Wanted;
 use crate::halls::{ShowingDocument, Showings};
 use crate::listing::{ListQuery, OpeningsDocument};
@@ -100,7 +101,9 @@ async fn status(
     Query(StatusQuery { compact, after }): Query<StatusQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = After::new(after).wait(&state, &opening, Views::Both).await?;
+    let partition = state.partition_of(&opening);
+    let at_least = After::new(after).position(partition);
+    state.wait_for_status(partition, at_least).await?;
     let kept = state.status(&opening, partition, Wanted::at(at_least)).await?;
     let not_there = || state.missing("opening", partition, kept.position);
     kept.value.as_ref().ok_or_else(not_there)?.ready(compact)?.answer(&headers).ok_or_else(not_there)
@@ -127,11 +130,17 @@ async fn showings(
     Query(after): Query<After>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let (partition, at_least) = after.wait(&state, &opening, Views::Both).await?;
+    let partition = state.partition_of(&opening);
+    let at_least = after.position(partition);
+    state.wait_for_status(partition, at_least).await?;
     let kept = state.status(&opening, partition, Wanted::at(at_least)).await?;
     let not_there = || state.missing("opening", partition, kept.position);
-    let Showings { list, version, .. } = kept.value.as_ref().ok_or_else(not_there)?.showings();
-    let as_of = AsOf::one(partition, kept.position);
+    let showings = kept.value.as_ref().ok_or_else(not_there)?.showings();
+    // This document has no mark for stale data, so it must include what the caller asks for.
+    let showings =
+        showings.filter(|showings| showings.position >= at_least).ok_or_else(breaker::unavailable)?;
+    let Showings { list, version, .. } = &*showings.value;
+    let as_of = AsOf::one(partition, kept.position.min(showings.position));
     let document = ShowingsDocument { showings: list, showings_version: version, as_of };
     Ready::weakly(&document, version)?.answer(&headers).ok_or_else(not_there)
 }

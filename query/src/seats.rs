@@ -188,7 +188,7 @@ impl QueryState {
             let old = kept.as_ref().and_then(|kept| kept.value.as_ref());
             self.read_seats(opening, partition, showing, old).await
         };
-        self.seats.get(opening, showing.clone(), wanted, read).await
+        self.breaker.guard(self.seats.get(opening, showing.clone(), wanted, read)).await
     }
 
     async fn read_seats(
@@ -309,7 +309,8 @@ async fn plan(
 ) -> Result<Response, Problem> {
     let (partition, at_least) = after.wait(&state, &opening, Views::Booking).await?;
     let read = |_| async {
-        let found = state.bookings.plan(&opening, partition, &plan).await.map_err(away)?;
+        let found = async { state.bookings.plan(&opening, partition, &plan).await.map_err(away) };
+        let found = state.breaker.guard(found).await?;
         let as_of = AsOf::one(partition, found.position);
         let ready = found.value.map(|body| render_plan(&plan, &body, as_of));
         Ok::<_, Problem>((ready.unwrap_or_else(|| Ok(Ready::missing()))?, found.position))

@@ -22,6 +22,7 @@ use usher_projector::queue::QueueReader;
 use usher_projector::store::{Changed, ViewError};
 
 use crate::answer::Ready;
+use crate::breaker::{self, Breaker};
 use crate::cache::Cache;
 use crate::draw::Cohorts;
 use crate::filling::{self, Filling};
@@ -86,6 +87,7 @@ pub struct Parts {
     pub(crate) rebuilds: Rebuilds,
     pub(crate) queue_positions: Positions,
     pub(crate) booking_positions: Positions,
+    pub(crate) breaker: Breaker,
     pub(crate) lines: Cache<(), Line>,
     pub(crate) notes: Cache<(), Notes>,
     pub(crate) statuses: Cache<(), Option<Status>>,
@@ -132,6 +134,7 @@ impl QueryState {
             rebuilds: Rebuilds::new(config.partitions),
             queue_positions: Positions::new(config.partitions),
             booking_positions: Positions::new(config.partitions),
+            breaker: Breaker::default(),
             lines: Cache::default(),
             notes: Cache::default(),
             statuses: Cache::default(),
@@ -145,6 +148,7 @@ impl QueryState {
             updates: Hub::new(config.updates_connections, stop),
             announcer: announcer.clone(),
         }));
+        tokio::spawn(breaker::probe(Arc::downgrade(&state.0)));
         tokio::spawn(refresh(Arc::downgrade(&state.0), announcer.listen()));
         tokio::spawn(filling::watch(Arc::downgrade(&state.0)));
         state

@@ -1,5 +1,7 @@
 //! An opening's status: the one document that a million pollers share.
 
+mod inventory;
+
 use std::hash::{DefaultHasher, Hasher};
 use std::sync::{Arc, OnceLock};
 
@@ -18,10 +20,11 @@ use usher_log::record::Offset;
 use usher_projector::queue::OpeningStatus;
 use utoipa::ToSchema;
 
+use self::inventory::Inventory;
 use crate::answer::{Ready, once};
 use crate::cache::{Kept, Wanted};
 use crate::chance;
-use crate::halls::{Halls, ShowingDocument, Showings};
+use crate::halls::{Halls, Known, ShowingDocument, Showings};
 use crate::pace::Pace;
 use crate::state::{QueryState, away};
 
@@ -44,10 +47,9 @@ pub(crate) struct Status {
     opening: OpeningId,
     line: Arc<OpeningStatus>,
     pace: Option<Pace>,
-    halls: Halls,
+    inventory: Inventory,
     /// Added up once, not for each ticket that asks.
     seats: SeatCountsDocument,
-    sold_out: bool,
     as_of: AsOf,
     made_at: Timestamp,
     /// A hash of what it says: another moment is nothing new.
@@ -57,7 +59,7 @@ pub(crate) struct Status {
 }
 
 /// Seat counts across all showings.
-#[derive(Debug, Clone, Copy, Serialize, ToSchema)]
+#[derive(Debug, Clone, Copy, Default, Serialize, ToSchema)]
 struct SeatCountsDocument {
     #[schema(example = 812)]
     free: u64,
@@ -200,6 +202,16 @@ pub(crate) struct StatusDocument<'a> {
     #[schema(example = 50)]
     spent: u32,
     seats: SeatCountsDocument,
+    /// Present only while the booking view is unavailable: `seats`, `sold_out` and the
+    /// showings are the last known ones, and `as_of` covers only the rest.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    seats_stale: bool,
+    /// Present only with `seats_stale`, if there are no last known values: `seats` is all
+    /// zeros, `sold_out` is false and no showings are listed. Do not display them.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    seats_unknown: bool,
     /// Whether a visitor entering now would find no seat, because all are taken, reserved or no longer on sale.
     /// Held seats may become available again.
     #[schema(example = false)]
@@ -257,10 +269,10 @@ fn document<'a>(
     opening: &'a OpeningId,
     status: &'a OpeningStatus,
     pace: Option<&Pace>,
-    halls: &'a Halls,
+    inventory: &'a Inventory,
     seats: SeatCountsDocument,
-    sold_out: bool,
 ) -> StatusDocument<'a> {
+    let (halls, sold_out) = (inventory.halls.as_ref(), inventory.sold_out);
     let count = |state| status.count(state);
     StatusDocument {
         opening,
@@ -281,6 +293,8 @@ fn document<'a>(
         left: count(TicketState::Left),
         spent: count(TicketState::Spent),
         seats,
+        seats_stale: inventory.is_stale(),
+        seats_unknown: halls.is_none(),
         sold_out,
         rules: Rules {
             payment: status.policy.payment,
@@ -299,7 +313,7 @@ fn document<'a>(
         estimate: pace.filter(|_| calls(status, sold_out)).map(estimate),
         message: status.message.as_deref(),
         showings: Listed::Elsewhere([]),
-        showings_version: Some(&halls.showings.value.version),
+        showings_version: Some(halls.map_or("unknown", |halls| &halls.showings.value.version)),
         poll_after_ms: poll_after_ms(count(TicketState::Waiting) + count(TicketState::Lobby)),
         poll_jitter: POLL_JITTER,
         server_time: Timestamp::default(),
@@ -312,23 +326,21 @@ impl Status {
         opening: &OpeningId,
         line: Arc<OpeningStatus>,
         pace: Option<Pace>,
-        halls: Halls,
-        sold_out: bool,
+        inventory: Inventory,
         as_of: AsOf,
     ) -> Result<Self, Problem> {
-        let seats = SeatCountsDocument::of(&halls);
-        let said = serde_json::to_vec(&document(opening, &line, pace.as_ref(), &halls, seats, sold_out));
+        let seats = inventory.halls.as_ref().map(SeatCountsDocument::of).unwrap_or_default();
+        let said = serde_json::to_vec(&document(opening, &line, pace.as_ref(), &inventory, seats));
         let mut hasher = DefaultHasher::new();
         hasher.write(&said.map_err(Problem::internal)?);
         let (content, made_at) = (hasher.finish(), Timestamp::now());
         let (whole, compact) = (OnceLock::new(), OnceLock::new());
         let opening = opening.clone();
-        Ok(Self { opening, line, pace, halls, seats, sold_out, as_of, made_at, content, whole, compact })
+        Ok(Self { opening, line, pace, inventory, seats, as_of, made_at, content, whole, compact })
     }
 
     fn document(&self) -> StatusDocument<'_> {
-        let document =
-            document(&self.opening, &self.line, self.pace.as_ref(), &self.halls, self.seats, self.sold_out);
+        let document = document(&self.opening, &self.line, self.pace.as_ref(), &self.inventory, self.seats);
         StatusDocument { server_time: self.made_at, as_of: self.as_of.clone(), ..document }
     }
 
@@ -338,7 +350,8 @@ impl Status {
             return once(&self.compact, || Ready::weakly(&self.document(), &(self.content, "compact")));
         }
         once(&self.whole, || {
-            let showings = Listed::Here(&self.halls.showings.value.list);
+            let showings =
+                self.showings().map_or(Listed::Elsewhere([]), |showings| Listed::Here(&showings.value.list));
             let document = StatusDocument { showings, showings_version: None, ..self.document() };
             Ready::weakly(&document, &self.content)
         })
@@ -346,7 +359,7 @@ impl Status {
 
     /// Whether people are called in, as far as seats are left.
     pub(crate) fn calls(&self) -> bool {
-        calls(&self.line, self.sold_out)
+        calls(&self.line, self.inventory.sold_out)
     }
 
     /// After how many more visitors the seats are sold out, if people are called in all
@@ -354,7 +367,8 @@ impl Status {
     pub(crate) fn enough_for(&self) -> Option<f64> {
         let SeatCountsDocument { free, held, booked } = self.seats;
         let calls_on = !self.line.policy.only_while_seats_last;
-        chance::enough_for(free, held + booked, self.line.totals.entered).filter(|_| calls_on)
+        chance::enough_for(free, held + booked, self.line.totals.entered)
+            .filter(|_| calls_on && !self.inventory.is_stale())
     }
 
     /// How likely a seat is left for who has `ahead` before them.
@@ -363,7 +377,7 @@ impl Status {
         let (came, most) = (self.line.totals.entered, self.line.policy.max_seats);
         // The first are still choosing: what they take is known when their visits are over.
         let over = came.saturating_sub(self.line.count(TicketState::Inside));
-        if over < chance::FEW {
+        if over < chance::FEW || self.inventory.is_stale() {
             return None;
         }
         chance::of_a_seat(ahead, free, held + booked, came, most)
@@ -377,9 +391,9 @@ impl Status {
         is_rehearsal(&self.opening, &self.line.title)
     }
 
-    /// The showings that it is about.
-    pub(crate) fn showings(&self) -> &Showings {
-        &self.halls.showings.value
+    /// The showings that it is about, if they are known.
+    pub(crate) fn showings(&self) -> Option<&Known<Arc<Showings>>> {
+        self.inventory.halls.as_ref().map(|halls| &halls.showings)
     }
 }
 
@@ -421,13 +435,12 @@ impl QueryState {
     ) -> Result<(Option<Status>, Offset), Problem> {
         let line = self.line(opening, partition, Wanted::newest(at_least)).await?;
         let Some(status) = &line.value.status else { return Ok((None, line.position)) };
-        let known = known.map(|known| &known.halls);
-        let halls = self.halls(opening, partition, line.position, known).await?;
-        let position = line.position.min(halls.counts.position).min(halls.showings.position);
+        let previous = known.map(|known| known.inventory.clone()).unwrap_or_default();
+        let inventory = self.inventory(opening, partition, line.position, &status.policy, previous).await;
+        let position = inventory.status_position(line.position);
         let as_of = AsOf::one(partition, position);
-        let sold_out = self.is_sold_out(opening, partition, &status.policy, &halls).await?;
         let (line, pace) = (Arc::clone(status), line.value.pace);
-        Ok((Some(Status::new(opening, line, pace, halls, sold_out, as_of)?), position))
+        Ok((Some(Status::new(opening, line, pace, inventory, as_of)?), position))
     }
 
     /// An opening's status, true of `wanted`; none when there is no such opening.

@@ -18,6 +18,7 @@ use axum::extract::State;
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::Response;
 use bytes::Bytes;
+use futures::StreamExt;
 use rand::Rng;
 use serde::Deserialize;
 use tokio::sync::broadcast;
@@ -57,6 +58,8 @@ struct UpdatesQuery {
 /// * `beat`: a keep-alive without an id, sent after 15 seconds without another event.
 ///
 /// All other events have an id, and `Last-Event-ID` resumes the stream on any instance.
+///
+/// A stream opened while the booking view is down has no `seats` events. It ends when the view is back: reconnect.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}/updates", tag = "openings",
     params(
@@ -83,13 +86,20 @@ async fn updates(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let permit = state.updates.permit()?;
-    let Beginning { first, events } =
-        state.listen(&opening, Topic { showing, compact }, seen(&headers)).await?;
+    let mut beginning = state.listen(&opening, Topic { showing, compact }, seen(&headers)).await;
+    let lacks_seats = beginning.is_err() && state.breaker.is_open();
+    if lacks_seats {
+        beginning = state.listen(&opening, Topic { showing: None, compact }, Seen::Nothing).await;
+    }
+    let Beginning { first, events } = beginning?;
     let connection = Connection { waiting: first.into(), events, ended: false, _permit: permit };
     let frames = futures::stream::unfold(connection, async |mut connection| {
         Some((Ok::<_, Infallible>(connection.next().await?), connection))
     });
-    let mut response = Response::new(Body::from_stream(frames));
+    let mut response = Response::new(match lacks_seats {
+        true => Body::from_stream(frames.take_until(async move { state.breaker.recovered().await })),
+        false => Body::from_stream(frames),
+    });
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/event-stream"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));

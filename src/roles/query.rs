@@ -29,7 +29,8 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let metrics = metrics::start()?;
     let readiness = Readiness::default();
     servers::watch_store("redis", Arc::new(queues.clone()), readiness.clone(), stop.clone());
-    servers::watch_store("postgres", Arc::new(bookings.clone()), readiness.clone(), stop.clone());
+    // The waiting room works from Redis alone.
+    servers::watch_optional_store("postgres", Arc::new(bookings.clone()), readiness.clone(), stop.clone());
     servers::watch_pooler(pool.clone(), readiness.clone(), stop.clone());
     let announcer = Announcer::default();
     let client = servers::redis_client(&config)?;

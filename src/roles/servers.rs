@@ -169,7 +169,7 @@ pub(crate) async fn check_partition_count(
 /// Notes in `readiness`, from now on, whether the log can be reached: all of
 /// its partitions, since each has a leader of its own.
 pub(crate) fn watch_log(log: Arc<dyn Log>, partitions: u32, readiness: Readiness, stop: CancellationToken) {
-    watch("kafka", readiness, stop, move || {
+    watch("kafka", Need::Required, readiness, stop, move || {
         let log = Arc::clone(&log);
         async move { reach(&*log, partitions).await }
     });
@@ -191,14 +191,33 @@ pub(crate) fn watch_store(
     readiness: Readiness,
     stop: CancellationToken,
 ) {
-    watch(part, readiness, stop, move || {
-        let store = Arc::clone(&store);
-        async move { store.checkpoint(0).await.map(drop).map_err(|error| error.to_string()) }
-    });
+    watch(part, Need::Required, readiness, stop, move || reach_store(Arc::clone(&store)));
+}
+
+/// The same for a store that the role can do without: it reports an outage and stays ready.
+pub(crate) fn watch_optional_store(
+    part: &'static str,
+    store: Arc<dyn Store>,
+    readiness: Readiness,
+    stop: CancellationToken,
+) {
+    watch(part, Need::Optional, readiness, stop, move || reach_store(Arc::clone(&store)));
+}
+
+async fn reach_store(store: Arc<dyn Store>) -> Result<(), String> {
+    store.checkpoint(0).await.map(drop).map_err(|error| error.to_string())
+}
+
+/// Whether a role needs a server to be ready.
+#[derive(Clone, Copy)]
+enum Need {
+    Required,
+    Optional,
 }
 
 fn watch<F>(
     part: &'static str,
+    need: Need,
     readiness: Readiness,
     stop: CancellationToken,
     look: impl Fn() -> F + Send + 'static,
@@ -218,7 +237,10 @@ fn watch<F>(
                 }
                 well = Some(looked.is_ok());
             }
-            readiness.set(part, looked);
+            match (looked, need) {
+                (Err(reason), Need::Optional) => readiness.set_in_part(part, reason),
+                (looked, _) => readiness.set(part, looked),
+            }
             tokio::time::sleep(LOOK_EVERY).await;
         }
     }));

@@ -9,6 +9,7 @@ mod authority;
 mod compose;
 mod connections;
 mod crowd;
+mod degraded;
 mod demo;
 mod draw;
 mod embedded;

@@ -88,6 +88,7 @@ const page = {
   missingText: "Prüfen Sie die Adresse.",
   loading: "Einen Moment…",
   offline: "Keine Verbindung. Ihr Platz bleibt; wir versuchen es von selbst wieder.",
+  seatsStale: "Die Anzeige freier Plätze ist möglicherweise veraltet. Die Warteschlange ist nicht betroffen.",
   busy: "Gerade ist viel los. Ihr Platz bleibt; wir versuchen es von selbst wieder.",
   manyJoins: "Gerade stellen sich viele an. Wir versuchen es von selbst wieder.",
   soundOn: "Ton ist an",

@@ -88,6 +88,7 @@ const page = {
   missingText: "Check the address.",
   loading: "One moment…",
   offline: "No connection. Your place is kept; trying again by itself.",
+  seatsStale: "Seat availability may be out of date. The line is not affected.",
   busy: "The service is busy. Your place is kept; trying again by itself.",
   manyJoins: "Many people are getting in line right now. Trying again by itself.",
   soundOn: "Sound is on",

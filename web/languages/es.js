@@ -88,6 +88,7 @@ const page = {
   missingText: "Comprueba la dirección.",
   loading: "Un momento…",
   offline: "Sin conexión. Conservas tu sitio; lo intentamos de nuevo solos.",
+  seatsStale: "La disponibilidad de asientos puede no estar actualizada. La cola no se ve afectada.",
   busy: "Hay mucha gente. Conservas tu sitio; lo intentamos de nuevo solos.",
   manyJoins: "Mucha gente está entrando en la cola. Lo intentamos de nuevo solos.",
   soundOn: "El sonido está activado",

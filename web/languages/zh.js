@@ -88,6 +88,7 @@ const page = {
   missingText: "请检查地址。",
   loading: "请稍候…",
   offline: "网络已断开。您的位置保留，正在自动重连。",
+  seatsStale: "余座信息可能不是最新的。排队不受影响。",
   busy: "服务繁忙。您的位置保留，正在自动重试。",
   manyJoins: "很多人正在加入队伍，正在自动重试。",
   soundOn: "声音提醒已开启",

@@ -26,7 +26,7 @@ export class SeatFeed {
   start() {
     this.feed.watch(this.showing, {
       onSeats: (document) => this.#take(document),
-      onReset: () => this.refresh(),
+      onReset: () => this.#wake.abort(),
     });
     this.#poll();
   }

@@ -63,15 +63,15 @@ export class Showings {
 
   /**
    * Takes note of a status, and asks for the list where it is not the known one.
-   * @param {{showings_version: string, as_of: string, poll_after_ms: number}} status
+   * @param {{showings_version: string, seats_stale?: boolean, seats_unknown?: boolean, as_of: string, poll_after_ms: number}} status
    */
   async follow(status) {
-    if (this.#asking || status.showings_version === this.#version) return;
+    if (this.#asking || status.seats_unknown || status.showings_version === this.#version) return;
     this.#asking = true;
     try {
       // Whoever has a list hears of the next one together with all others.
       if (this.#version !== null) await pause(Math.random() * status.poll_after_ms);
-      const { showings, showings_version: version } = await this.session.showings(status.as_of);
+      const { showings, showings_version: version } = await this.session.showings(status.seats_stale ? undefined : status.as_of);
       [this.list, this.#version] = [showings, version];
       this.onShowings();
     } catch (problem) {

@@ -204,7 +204,7 @@ export class Session {
     return { status, madeAt: Math.max(Date.parse(status.server_time), seenAt) };
   }
   /** The showings, true of `after`: an address that all have who heard the same. */
-  showings(after) { return this.request("GET", `${this.base}/showings?after=${encodeURIComponent(after)}`); }
+  showings(after) { return this.request("GET", `${this.base}/showings${after ? `?after=${encodeURIComponent(after)}` : ""}`); }
   ticketNow(after) {
     return this.request("GET", `${this.place}${after ? `?after=${encodeURIComponent(after)}` : ""}`, { fresh: true });
   }

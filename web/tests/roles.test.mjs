@@ -1,10 +1,12 @@
 // The pages where commands and queries are answered by processes of their own.
 
 import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
 import { test } from "node:test";
+import { promisify } from "node:util";
 import { says, signedIn } from "./console.mjs";
 import { twoHalls } from "./halls.mjs";
-import { DESKTOP, Service, done, launch, open, scene, visitor } from "./service.mjs";
+import { DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 
 const skip = !process.env.USHER_KAFKA__BROKERS && "needs the servers of `compose/stack run`";
 
@@ -33,5 +35,38 @@ test("from the lobby to a booking that staff see, behind a proxy that tells comm
   const staff = await signedIn(context, service, { opening });
   await says(staff, "[data-figure=booked]", /^2$/);
   await says(staff, "#call", "All is well.");
+  await done(context);
+});
+
+test("without Postgres fans join and get their turn, and seats are marked as stale until it is back", { skip }, async (t) => {
+  const [service, browser] = [await Service.startRoles(), await launch()];
+  const postgres = (action) => promisify(execFile)(process.env.USHER_STACK, ["service", action, "postgres"]);
+  t.after(async () => {
+    await postgres("start");
+    await browser.close();
+    await service.stop();
+  });
+  const schedule = () => service.schedule({ opensInS: 0, halls: twoHalls() });
+  const [seen, unseen] = [await schedule(), await schedule()];
+  const context = await visitor(browser, DESKTOP);
+  const early = await open(context, `${service.base}/openings/${seen}`);
+  await early.waitForSelector("#hall");
+
+  await postgres("stop");
+  const late = await open(context, `${service.base}/openings/${unseen}`);
+  for (const [name, page] of Object.entries({ early, late })) {
+    await page.waitForSelector("#trouble:has-text('Seat availability may be out of date')");
+    await scene(page, "open");
+    assert.doesNotMatch(await page.innerText("main"), /sold out/i);
+    await page.click("#main-action");
+    await scene(page, "turn");
+    await looksWell(page, `stale-seats-${name}`);
+  }
+  await late.click("#main-action");
+  await scene(late, "inside");
+
+  await postgres("start");
+  await late.waitForSelector("#map [data-state=free]");
+  for (const page of [early, late]) await page.waitForSelector("#trouble", { state: "hidden" });
   await done(context);
 });

@@ -36,7 +36,7 @@ const receipts = new ReceiptKeeper(session);
 const storyDialog = new StoryDialog(session, receipts);
 const feed = new Feed(session, { onStatus, onTrouble: trouble, onBeat: beatIfDue });
 const auditorium = new Auditorium(session, feed, {
-  onHall: () => { seatWindow.onShowing(); render(); }, onShowings: render, onSeats, onTrouble: trouble,
+  onHall: () => { seatWindow.onShowing(); render(); }, onShowings: render, onSeats, onTrouble: seatTrouble,
 });
 const hallView = new HallView(auditorium);
 const wishes = new Wishes(session, render);
@@ -97,6 +97,11 @@ function trouble(problem) {
   render();
 }
 
+/** Failed seat requests are expected while the status marks seats as stale, which has its own notice. */
+function seatTrouble(problem) {
+  if (!model.status?.seats_stale) trouble(problem);
+}
+
 function renderTrouble({ light }) {
   const problem = hindrance ?? lastProblem;
   // A device without a network knows it before any request fails.
@@ -104,7 +109,7 @@ function renderTrouble({ light }) {
   document.body.dataset.screen = isAway ? "still" : light;
   if (isAway) say("trouble", words.offline);
   else if (problem?.passing) say("trouble", problem.kind === "too-many-joins" ? words.manyJoins : words.busy);
-  else say("trouble", null);
+  else say("trouble", model.status?.seats_stale && !model.onward ? words.seatsStale : null);
 }
 
 // --- presence ----------------------------------------------------------------

@@ -1,0 +1,85 @@
+//! The part of a status that comes from the booking view. The queue keeps moving
+//! while that view is unavailable, so a status falls back to the last known seats.
+
+use usher_events::ids::OpeningId;
+use usher_events::policy::Policy;
+use usher_http::problem::Problem;
+use usher_log::Partition;
+use usher_log::record::Offset;
+
+use crate::after::Views;
+use crate::halls::Halls;
+use crate::state::QueryState;
+
+/// Seat counts and showings.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Inventory {
+    /// None if this instance has never been able to read them.
+    pub(super) halls: Option<Halls>,
+    pub(super) sold_out: bool,
+    /// The queue's position at the last failed read. The booking view lags after
+    /// an outage, so it counts as stale until it gets there.
+    stale_until: Option<Offset>,
+}
+
+impl Inventory {
+    pub(super) fn is_stale(&self) -> bool {
+        self.stale_until.is_some()
+    }
+
+    /// The position of a status whose queue is at `queue`. Stale seats do not hold
+    /// it back: clients pass it as `?after=` to see their turn.
+    pub(super) fn status_position(&self, queue: Offset) -> Offset {
+        self.halls.as_ref().filter(|_| !self.is_stale()).map_or(queue, |halls| halls.position().min(queue))
+    }
+}
+
+impl QueryState {
+    /// The current inventory, or else the `previous` one marked as stale.
+    pub(super) async fn inventory(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        queue: Offset,
+        policy: &Policy,
+        previous: Inventory,
+    ) -> Inventory {
+        let read = async {
+            self.filled(partition, Views::Booking).await?;
+            let halls = self.halls(opening, partition, queue, previous.halls.as_ref()).await?;
+            Ok((self.is_sold_out(opening, partition, policy, &halls).await?, halls))
+        };
+        match self.breaker.guard(read).await {
+            Ok((_, halls))
+                if previous.stale_until.is_some_and(|until| halls.position() < until.min(queue)) =>
+            {
+                previous
+            }
+            Ok((sold_out, halls)) => Inventory { halls: Some(halls), sold_out, stale_until: None },
+            Err(_) => Inventory { stale_until: Some(queue), ..previous },
+        }
+    }
+
+    /// Waits until a status can include `position`: in both views, or in the queue
+    /// view alone while the booking view's store is down.
+    pub(crate) async fn wait_for_status(
+        &self,
+        partition: Partition,
+        position: Offset,
+    ) -> Result<(), Problem> {
+        // Seats from another log are wrong, not stale.
+        self.rebuilds.check(partition, Views::Booking.projections())?;
+        self.filled(partition, Views::Queue).await?;
+        if position == 0 {
+            return Ok(());
+        }
+        let both = async {
+            self.filled(partition, Views::Booking).await?;
+            self.wait_for(partition, position, Views::Both).await
+        };
+        match self.breaker.guard(both).await {
+            Err(_) if self.breaker.is_open() => self.wait_for(partition, position, Views::Queue).await,
+            result => result,
+        }
+    }
+}
