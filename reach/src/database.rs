@@ -75,8 +75,14 @@ impl Database {
             return self.pool.acquire().await;
         }
         let in_turn = async {
-            let _turn = self.making.acquire().await;
-            self.pool.acquire().await
+            let (turn, pool) = (Arc::clone(&self.making).acquire_owned().await, self.pool.clone());
+            // The login outlives a caller who waited long for its turn, and then fills the pool.
+            // Otherwise a queue of such callers would cancel every login.
+            let login = tokio::spawn(async move {
+                let _turn = turn;
+                pool.acquire().await
+            });
+            login.await.unwrap_or(Err(Error::WorkerCrashed))
         };
         let within = self.pool.options().get_acquire_timeout();
         timeout(within, in_turn).await.unwrap_or(Err(Error::PoolTimedOut))
