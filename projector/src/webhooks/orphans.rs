@@ -1,7 +1,8 @@
 //! Undelivered messages whose events are not in the log after a restore.
 //!
-//! They stay in the outbox with their ids and bodies. Their offsets will be used
-//! by new events, so they get another [`Order`]: after the other messages of
+//! They become dead letters: a shop must not be told of a booking that no longer
+//! exists, but an operator needs them to reconcile payments. Their offsets will be
+//! used by new events, so they get another [`Order`]: after the other messages of
 //! their receiver and opening, and before every future one.
 
 use std::collections::{HashMap, HashSet};
@@ -24,6 +25,8 @@ fn appended(mut messages: Vec<Undelivered>, mut orphans: Vec<Undelivered>) -> Ve
         let last = last.entry(line(&orphan)).or_insert(Order { offset: 0, part: 0 });
         last.part = FIRST_PART.max(last.part + 1);
         orphan.message.order = *last;
+        orphan.dead = true;
+        orphan.message.fault = Some("held back: newer than the restored backup".to_owned());
         messages.push(orphan);
     }
     messages

@@ -86,7 +86,7 @@ async fn restore(corner: &Corner, contents: &Contents) {
 }
 
 #[tokio::test]
-async fn new_events_at_reused_offsets_are_sent_after_what_was_pending() {
+async fn new_events_at_reused_offsets_are_sent_and_those_of_lost_events_become_dead_letters() {
     for corner in Corner::all().await {
         let (outbox, old) = (open(&corner).await, records(&holds(&[1, 2, 3, 4, 5])));
         project(&outbox, &old).await;
@@ -98,9 +98,9 @@ async fn new_events_at_reused_offsets_are_sent_after_what_was_pending() {
 
         project(&outbox, &continued(&old[..2], time(10), &holds(&[11, 12, 13, 14]))).await;
         assert_eq!(outbox.delivered(&line, &pending[1], LEASE).await, Err(OutboxError::Lost));
-        assert_eq!(deliver(&outbox, 99).await, [4, 5, 11, 12, 13, 14]);
-        assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), 1);
-        assert_eq!(deliver(&outbox, 99).await, [3]);
+        assert_eq!(deliver(&outbox, 99).await, [11, 12, 13, 14]);
+        assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), 3);
+        assert_eq!(deliver(&outbox, 99).await, [3, 4, 5]);
         corner.remove().await;
     }
 }
@@ -155,12 +155,13 @@ async fn a_full_and_an_incremental_backup_restore_into_an_empty_outbox_and_over_
         let full = backup(&original, &old[..3], 1).await;
         let incremental = backup(&original, &old[..5], 2).await;
         backup(&original, &old, 2).await;
-        for (corner, expected) in [(empty, &[4, 11, 12][..]), (original, &[4, 6, 7, 11, 12])] {
+        for (corner, dead_letters) in [(empty, 0), (original, 2)] {
             restore(&corner, &full).await;
             restore(&corner, &incremental).await;
             let outbox = open(&corner).await;
             project(&outbox, &continued(&old[..5], time(10), &holds(&[11, 12]))).await;
-            assert_eq!(deliver(&outbox, 99).await, expected);
+            assert_eq!(deliver(&outbox, 99).await, [4, 11, 12]);
+            assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), dead_letters);
             corner.remove().await;
         }
     }
