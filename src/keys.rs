@@ -6,7 +6,7 @@ mod register;
 mod store;
 mod sync;
 
-pub(crate) use self::commands::{SigningKeysAct, logged, seed_database, signing_keys};
+pub(crate) use self::commands::{SigningKeysAct, logged, record_destroyed, seed_database, signing_keys};
 pub(crate) use self::register::{Act, Register};
 pub(crate) use self::store::{KeyStore, Unavailable};
 pub(crate) use self::sync::{Registrar, Writing};

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::ids::Hash;
+use crate::ids::{Hash, OpeningId};
 use crate::time::Timestamp;
 
 /// Key changes that the log did not have yet.
@@ -39,6 +39,8 @@ pub enum KeyAction {
     Revoked { name: String, sha256: Hash },
     /// A signing key no longer verifies anything.
     Removed { id: String, public_key: String },
+    /// An operator destroyed an opening's subject key.
+    Destroyed { opening: OpeningId },
     /// An API key was created.
     Created { name: String, role: String, sha256: Hash, prefixes: Vec<String> },
     /// A signing key came into use.

@@ -1,5 +1,6 @@
 //! `usher audit keys`: who created, revoked or removed which key, and when.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -24,6 +25,12 @@ pub(super) async fn run(config: &Config, Options { source, json }: Options) -> R
     let register =
         keys::logged(config, &reading::place_of(config, &source), position).await.map_err(Failure::log)?;
     let mut changes: Vec<_> = register.changes().collect();
+    // An earlier release drops the name when it rewrites a revocation. The named one sorts last.
+    let mut revoked = BTreeSet::new();
+    changes.reverse();
+    changes.retain(
+        |change| !matches!(change.action, KeyAction::Revoked { sha256, .. } if !revoked.insert(sha256)),
+    );
     changes.sort_by_key(|change| change.at);
     if super::write_json(&changes, json.as_deref())? {
         return Ok(ExitCode::SUCCESS);
@@ -43,6 +50,7 @@ fn line(KeyChange { at, by, action }: &KeyChange) -> String {
         KeyAction::Published { signs: Signs::Receipts, id, .. } => {
             format!("published the receipt key `{id}`")
         }
+        KeyAction::Destroyed { opening } => format!("destroyed the subject key of `{opening}`"),
         KeyAction::Removed { id, .. } => format!("removed the signing key `{id}`"),
     };
     format!("{}  {by} {what}\n", at.to_rfc3339())

@@ -4,6 +4,7 @@ use clap::Subcommand;
 use secrecy::ExposeSecret;
 use tracing::{info, warn};
 use usher_events::event::{KeyAction, KeysChanged, Signs};
+use usher_events::ids::OpeningId;
 use usher_http::key_ring::KeyRing;
 use usher_log::tally::Tally;
 use usher_reach::database::Database;
@@ -28,14 +29,30 @@ pub(crate) enum SigningKeysAct {
     },
 }
 
-/// Runs `usher signing-keys`.
-pub(crate) async fn signing_keys(config: Config, act: SigningKeysAct) -> Result<(), RoleError> {
+fn store_of(config: &Config) -> Result<KeyStore, RoleError> {
     let has_database = !config.postgres.url.expose_secret().is_empty();
-    let store = if has_database {
-        KeyStore::Database(servers::postgres(&config)?)
+    Ok(if has_database {
+        KeyStore::Database(servers::postgres(config)?)
     } else {
         KeyStore::in_directory(&config.data.dir)
+    })
+}
+
+/// Records that a subject key was destroyed, so that a backup does not bring it back.
+pub(crate) async fn record_destroyed(config: &Config, opening: OpeningId) -> Result<(), RoleError> {
+    let store = store_of(config)?;
+    let Some(mut register) = store.read().await.map_err(failed)? else {
+        warn!("there is no key register yet: destroy the key again after restoring a backup");
+        return Ok(());
     };
+    register.record(KeyAction::Destroyed { opening }, "usher subjects");
+    store.merge(&register).await.map_err(failed)
+}
+
+/// Runs `usher signing-keys`.
+pub(crate) async fn signing_keys(config: Config, act: SigningKeysAct) -> Result<(), RoleError> {
+    let store = store_of(&config)?;
+    let has_database = matches!(store, KeyStore::Database(_));
     let absent = || failed("no key register found: check data.dir or postgres.url");
     let mut register = store.read().await.map_err(failed)?.ok_or_else(absent)?;
     let mut keys = Vec::new();

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{KeyAction, KeyChange, Signs};
-use usher_events::ids::Hash;
+use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::KeyConfig;
 use usher_http::key_ring::PublicKey;
@@ -25,10 +25,6 @@ pub(crate) struct Act {
 pub(crate) struct Register(BTreeMap<KeyAction, Act>);
 
 impl Register {
-    pub(crate) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     pub(crate) fn record(&mut self, action: KeyAction, by: &str) {
         self.add([KeyChange { at: Timestamp::now(), by: by.to_owned(), action }]);
     }
@@ -70,6 +66,14 @@ impl Register {
         revoked.collect()
     }
 
+    /// The openings whose subject key an operator destroyed.
+    pub(crate) fn destroyed(&self) -> impl Iterator<Item = &OpeningId> {
+        self.0.keys().filter_map(|action| match action {
+            KeyAction::Destroyed { opening } => Some(opening),
+            _ => None,
+        })
+    }
+
     pub(crate) fn publish(&mut self, signs: Signs, PublicKey { id, x }: PublicKey) {
         self.record(KeyAction::Published { signs, id, public_key: x }, "usher");
     }
@@ -104,7 +108,7 @@ impl FromIterator<KeyChange> for Register {
 struct Stored {
     made: Vec<Made>,
     withdrawn: Vec<Withdrawn>,
-    signing: Vec<KeyChange>,
+    other: Vec<KeyChange>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -126,7 +130,7 @@ struct Withdrawn {
 
 impl From<Stored> for Register {
     fn from(stored: Stored) -> Self {
-        let mut register = Self::from_iter(stored.signing);
+        let mut register = Self::from_iter(stored.other);
         for Made { name, kind, sha256, prefixes, act } in stored.made {
             register.0.insert(KeyAction::Created { name, role: kind, sha256, prefixes }, act);
         }
@@ -146,8 +150,8 @@ impl From<Register> for Stored {
                     stored.made.push(Made { name, kind: role, sha256, prefixes, act })
                 }
                 KeyAction::Revoked { name, sha256 } => stored.withdrawn.push(Withdrawn { name, sha256, act }),
-                KeyAction::Published { .. } | KeyAction::Removed { .. } => {
-                    stored.signing.push(KeyChange { at: act.at, by: act.by, action })
+                KeyAction::Published { .. } | KeyAction::Removed { .. } | KeyAction::Destroyed { .. } => {
+                    stored.other.push(KeyChange { at: act.at, by: act.by, action })
                 }
             }
         }

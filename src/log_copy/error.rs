@@ -19,6 +19,10 @@ pub(crate) enum Error {
     StateNeedsLog,
     #[error("--from and --to are the same place")]
     SamePlace,
+    #[error(
+        "--since {0} has records that the source lacks, so they are different logs: take a new full backup"
+    )]
+    ForeignSince(String),
     #[error("{0}: {1}")]
     File(PathBuf, FramesError),
     #[error("{0} is incomplete: {1}. Use an intact copy, or --up-to-tear to accept what it has")]
@@ -46,9 +50,13 @@ pub(crate) enum Error {
     #[error("the source has keys or webhooks, which would be lost: set postgres.url for the destination")]
     NeedsDatabase,
     #[error(
-        "the destination has a different {0}, so it belongs to another deployment: remove that key there, or copy to a new file, directory or database"
+        "the destination has a different {0}. If the source has lost its key, restore it from a backup with --state-only; otherwise copy to a new file, directory or database"
     )]
     Conflict(String),
+    #[error(
+        "the destination has a different {0}, probably generated after the loss: move it away, and run this again"
+    )]
+    Regenerated(String),
     #[error("{location}: {cause}")]
     State { location: String, cause: Box<dyn std::error::Error + Send + Sync> },
     #[error(

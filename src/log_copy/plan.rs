@@ -10,6 +10,7 @@ use super::state::State;
 use super::{CopyOptions, Error};
 use crate::config::Config;
 use crate::inventory::Kind;
+use crate::keys::Register;
 use crate::logs::{Origin, Place, failed};
 
 /// A copy that is known to fit.
@@ -78,16 +79,20 @@ impl Plan {
 
         let mut existing = State::default();
         to.read_state(&mut existing, |_| true).await?;
-        let keeps_outbox = from.shares_database(&to) || options.state_only && existing.webhooks.is_some();
+        let keeps_outbox = from.shares_database(&to) || options.state_only && state.shares_outbox(&existing);
         let restores_outbox = state.webhooks.is_some() && !keeps_outbox;
         if options.state_only {
             // The deployment is newer than its backup.
+            existing.webhooks.take_if(|_| restores_outbox);
             std::mem::swap(&mut state, &mut existing);
         }
-        state.merge(&existing)?;
-        if to.home().is_some() {
-            state.register.add(expected.key_changes.iter().map(|(_, change)| change.clone()));
-        } else if matches!(to.place, Place::Kafka(_)) && state.needs_database() {
+        let logged: Register = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
+        state.register.add(logged.changes());
+        state.merge(&existing).map_err(|error| match error {
+            Error::Conflict(key) if options.state_only => Error::Regenerated(key),
+            error => error,
+        })?;
+        if to.home().is_none() && matches!(to.place, Place::Kafka(_)) && state.needs_database(&logged) {
             return Err(Error::NeedsDatabase);
         }
         let manifest = Manifest { format: FORMAT, partitions, base: to.file.base.clone() };
@@ -101,7 +106,7 @@ async fn since(config: &Config, options: &CopyOptions, from: &Side, ends: &Ends)
     let mut earlier = Side::new(config, place)?;
     earlier.inspect(false)?;
     let tally = earlier.tally().await?;
-    ensure_not_ahead(place, &tally, from, ends)?;
+    ensure_not_ahead(place, &tally, from, ends).map_err(|_| Error::ForeignSince(place.to_string()))?;
     Ok(Tally { partitions: tally.partitions.or(earlier.partitions()), ..tally })
 }
 

@@ -184,6 +184,7 @@ impl State {
             }
         }
         self.register.add(older.register.changes());
+        self.subjects.extend(self.register.destroyed().map(|opening| (opening.clone(), None)));
         for (signs, key) in [self.generated_signing_keys(), older.generated_signing_keys()].concat() {
             self.register.publish(signs, key);
         }
@@ -196,8 +197,19 @@ impl State {
         Ok(())
     }
 
-    pub(super) fn needs_database(&self) -> bool {
-        !self.subjects.is_empty() || self.webhooks.is_some() || !self.register.is_empty()
+    /// Whether both have the same outbox, at whatever age. One that was recreated after a loss
+    /// has known its receivers for a shorter time.
+    pub(super) fn shares_outbox(&self, other: &Self) -> bool {
+        self.webhooks.as_ref().zip(other.webhooks.as_ref()).is_some_and(|(own, other)| {
+            own.receivers.iter().any(|(receiver, since)| other.receivers.get(receiver) == Some(since))
+        })
+    }
+
+    /// Whether it has anything beyond the `logged` key changes.
+    pub(super) fn needs_database(&self, logged: &Register) -> bool {
+        self.subjects.values().any(Option::is_some)
+            || self.webhooks.is_some()
+            || !logged.includes(&self.register)
     }
 
     pub(super) fn is_same(&self, other: &Self) -> bool {

@@ -60,6 +60,7 @@ pub(crate) async fn act(config: Config, act: SubjectsAct) -> Result<(), RoleErro
             if !store.destroy(&opening).await.map_err(failed)? {
                 return Err(RoleError::Other(format!("the opening `{opening}` has no subject key")));
             }
+            crate::keys::record_destroyed(&config, opening.clone()).await?;
             info!(%opening, "destroyed the subject key; running instances drop it within a minute");
         }
     }

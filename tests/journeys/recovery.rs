@@ -92,6 +92,22 @@ async fn a_full_backup_restores_tickets_and_keys_and_repairs_lost_key_files() {
     site.sell(&usher).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn lost_state_is_restored_even_after_usher_has_started_without_it() {
+    let _room = room::beside_others().await;
+    let (mut site, release) = (Site::with_operator(), released().join("128acf0"));
+    let ([back_up, _], [repair]) = (blocks(BACKUP, "Full backups"), blocks(BACKUP, "Restoring lost keys"));
+    let data = unpack_serve(&release, &site.path(""));
+    site.run(&back_up);
+    site.run("export USHER_LOG__PARTITIONS=4; find data -mindepth 1 ! -name log.usher -delete");
+    site.set(crate::shop::Shop::open().await.setting());
+    site.serve().await.stop().await;
+    site.refuses(&repair, "draw.key, probably generated after the loss");
+    site.run("rm data/draw.key");
+    site.run(&repair);
+    check_serve(&release, &data).await;
+}
+
 #[tokio::test]
 async fn incremental_backups_restore_in_order() {
     let _room = room::beside_others().await;

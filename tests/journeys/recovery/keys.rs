@@ -111,6 +111,13 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
     site.run(&repair);
     assert_eq!(join(&site.serve().await).await.status, 201);
     site.run("grep -q TicketMoved data/log.usher");
+
+    // Once destroyed on purpose, it stays destroyed.
+    site.run("usher subjects destroy --opening claims");
+    site.serve().await.stop().await;
+    site.run("rm -r data/subjects data/keys.json");
+    site.run(&repair);
+    assert_eq!(join(&site.serve().await).await.body["type"], "urn:usher:problem:subjects-destroyed");
 }
 
 #[tokio::test]
