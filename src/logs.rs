@@ -6,7 +6,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use secrecy::{ExposeSecret, SecretString};
 use usher_events::event::Event;
@@ -14,7 +14,7 @@ use usher_log::copy::{FileSource, LogSource, Source};
 use usher_log::embedded::Frames;
 use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::record::Offset;
-use usher_log::{Log, Partition};
+use usher_log::{Log, Partition, ReadError};
 use usher_reach::database::Database;
 
 use crate::config::Config;
@@ -22,6 +22,9 @@ use crate::roles::{RoleError, servers};
 
 /// A record may wait so long for its acknowledgement: nobody waits for a copy.
 const PATIENCE: Duration = Duration::from_secs(120);
+/// How long a partition may be without a leader, as it is in a topic that was just created.
+const LEADER_TIMEOUT: Duration = Duration::from_secs(15);
+const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Where a log is.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -86,8 +89,17 @@ impl Cluster {
     /// Where each partition ends.
     pub(crate) async fn ends(&self) -> Result<BTreeMap<Partition, Offset>, RoleError> {
         let (log, mut ends) = (self.log()?, BTreeMap::new());
+        let deadline = Instant::now() + LEADER_TIMEOUT;
         for partition in 0..self.kafka.partitions {
-            ends.insert(partition, log.end(partition).await.map_err(failed)?);
+            let end = loop {
+                match log.end(partition).await {
+                    Err(ReadError::Retryable(_)) if Instant::now() < deadline => {
+                        tokio::time::sleep(RETRY_INTERVAL).await
+                    }
+                    end => break end.map_err(failed)?,
+                }
+            };
+            ends.insert(partition, end);
         }
         Ok(ends)
     }

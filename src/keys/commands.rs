@@ -95,6 +95,12 @@ pub(crate) async fn signing_keys(config: Config, act: SigningKeysAct) -> Result<
 /// The key changes that the log at `place` records before `position`.
 pub(crate) async fn logged(config: &Config, place: &Place, position: u64) -> Result<Register, RoleError> {
     let origin = Origin::of(config, place)?;
+    // This also waits for the leaders of a topic that `migrate` has just created.
+    if let Origin::Cluster(cluster) = &origin
+        && cluster.ends().await?.get(&KeysChanged::PARTITION) == Some(&0)
+    {
+        return Ok(Register::default());
+    }
     let mut tally = Tally::default();
     let mut reading = Reading::of(&origin, [(KeysChanged::PARTITION, 0)])?;
     tally.read(reading.source()).await.map_err(failed)?;

@@ -74,6 +74,8 @@ fn random_histories_have_draws_moves_holds_bookings_refunds_and_ends() {
     cases(300).run(&choices(250), case).unwrap();
     // These come seldom or never; the history with every event has them.
     let elsewhere = [
+        // Belongs to no opening, so no view sees it.
+        "KeysChanged",
         "SeatsBlocked",
         "ShowingChanged",
         "RefusalsCounted",
