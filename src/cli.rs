@@ -14,7 +14,6 @@ use crate::config::Config;
 use crate::keys::{self, SigningKeysAct};
 use crate::log_copy::{self, LogAct};
 use crate::plan::PlanCommand;
-use crate::roles::capabilities::{self, Service};
 use crate::sample::sample_opening;
 use crate::shutdown::Shutdown;
 use crate::verify_draw::VerifyDraw;
@@ -102,18 +101,6 @@ enum Role {
     Settings,
     /// Print a sample opening, ready to schedule, that opens in 30 seconds.
     Sample,
-}
-
-impl Role {
-    fn service(&self) -> Option<Service> {
-        match self {
-            Self::Serve { .. } => Some(Service::Serve),
-            Self::Command { .. } => Some(Service::Command),
-            Self::Projector(Projector { act: None }) => Some(Service::Projector),
-            Self::Query => Some(Service::Query),
-            _ => None,
-        }
-    }
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -250,9 +237,6 @@ impl Cli {
 
 async fn run_role(role: Role, config: Config) -> Result<(), roles::RoleError> {
     let shutdown = Shutdown::on_signal(Duration::from_secs(config.http.shutdown_delay_s))?;
-    if let Some(service) = role.service() {
-        capabilities::log_disabled(service, &config);
-    }
     match role {
         Role::Serve { sample } => roles::serve::run(config, sample, shutdown).await,
         Role::Command { sample } => roles::command::run(config, sample, shutdown).await,

@@ -1,6 +1,6 @@
 //! The roles, and how each is wired.
 
-pub(crate) mod capabilities;
+mod capabilities;
 pub(crate) mod command;
 mod health;
 pub(crate) mod key;

@@ -16,6 +16,7 @@ use usher_http::server::{Gate, Readiness};
 use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog, Suggestions};
 
+use super::capabilities::{self, Service};
 use super::health::Ownerless;
 use super::parts::{self, Surroundings};
 use super::staff::Staff;
@@ -95,6 +96,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let handed_over = CancellationToken::new();
     let ownership = owning.spawn(stop.clone(), handed_over.clone());
     let closing = Shutdown { stop: handed_over, ..shutdown };
+    capabilities::log_disabled(Service::Command, &config);
     let served = parts::serve(&config, listener, routes, openapi, surroundings, closing).await;
     stop.cancel();
     let owned = ownership.await.map_err(|error| RoleError::Other(error.to_string()))?;

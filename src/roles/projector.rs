@@ -23,6 +23,7 @@ use usher_projector::store::{Store, StoreError};
 use usher_reach::database::Database;
 
 use self::sharing::Sharing;
+use super::capabilities::{self, Service};
 use super::parts::{self, Surroundings};
 use super::staff::Staff;
 use super::webhooks::Webhooks;
@@ -115,6 +116,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     });
     let surroundings = Surroundings { readiness, gate: Gate::new(true), metrics };
     let (routes, openapi) = staff.router(&config, &surroundings, &stop).await?;
+    capabilities::log_disabled(Service::Projector, &config);
     let served = parts::serve(&config, listener, routes, openapi, surroundings, shutdown).await;
     stop.cancel();
     match tokio::time::timeout(END_WITHIN, &mut projecting).await {

@@ -11,6 +11,7 @@ use usher_projector::projection::Announcer;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_query::{QueryState, Readers};
 
+use super::capabilities::{self, Service};
 use super::parts::{self, Surroundings};
 use super::staff::Staff;
 use super::{RoleError, health, metrics, servers};
@@ -56,6 +57,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
     openapi.merge(described);
     let routes = routes.merge(of_staff).merge(crate::pages::router(&config.pages));
+    capabilities::log_disabled(Service::Query, &config);
     let serving = parts::serve(&config, listener, routes, openapi, surroundings, shutdown);
     let checking = async {
         let checked = stop.run_until_cancelled(checking).await.unwrap_or(Ok(()));

@@ -30,6 +30,7 @@ use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 use usher_query::{QueryState, Readers};
 
+use super::capabilities::{self, Service};
 use super::health::{self, Ownerless};
 use super::parts::{self, Surroundings};
 use super::staff::Staff;
@@ -131,6 +132,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
     openapi.merge(described);
     let routes = commands.merge(queries).merge(of_staff).merge(crate::pages::router(&config.pages));
+    capabilities::log_disabled(Service::Serve, &config);
     let serving = parts::serve(&config, listener, routes, openapi, surroundings, shutdown);
     let minding = async {
         let look = || {
