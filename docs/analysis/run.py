@@ -11,8 +11,11 @@ PATH = Path(__file__).parent / "evening.ipynb"
 
 def tables(notebook):
     """What each cell printed. A drawing differs from machine to machine, by its fonts."""
-    outputs = ((cell.source, output) for cell in notebook.cells for output in cell.get("outputs", []))
-    return [(source, output.text) for source, output in outputs if output.output_type == "stream"]
+    # The kernel flushes on a timer, so one cell's text may arrive as any number of outputs.
+    return [
+        (cell.source, "".join(output.text for output in cell.get("outputs", []) if output.output_type == "stream"))
+        for cell in notebook.cells
+    ]
 
 
 notebook = nbformat.read(PATH, as_version=4)
