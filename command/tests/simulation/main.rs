@@ -12,7 +12,7 @@
 
 mod crowd;
 #[macro_use]
-#[path = "../../../opening/tests/rules/mod.rs"]
+#[path = "../../../crates/opening/tests/rules/mod.rs"]
 mod rules;
 mod referee;
 mod world;

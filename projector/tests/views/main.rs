@@ -13,7 +13,7 @@ mod disturbed;
 mod every_event;
 mod failover;
 mod history;
-#[path = "../../../audit/tests/judge/house.rs"]
+#[path = "../../../crates/audit/tests/judge/house.rs"]
 #[allow(dead_code, reason = "some of it is for the audit's tests")]
 mod house;
 mod lost;
@@ -37,7 +37,7 @@ mod same_answers;
 mod seat_counts;
 mod seat_events;
 mod servers;
-#[path = "../../../audit/tests/judge/small.rs"]
+#[path = "../../../crates/audit/tests/judge/small.rs"]
 #[allow(dead_code, reason = "some of it is for the audit's tests")]
 mod small;
 mod staff;

@@ -1,5 +1,5 @@
 //! What analysts read of an evening whose every number is known by hand: see
-//! `audit/tests/judge/small.rs`.
+//! `crates/audit/tests/judge/small.rs`.
 
 use serde_json::{Value, json};
 use sqlx::AssertSqlSafe;

@@ -72,6 +72,6 @@ fn what_this_version_kept_of_openings_is_what_it_makes_of_their_events() {
     assert!(!evenings.is_empty());
     for Evening { happened, came_to: kept } in evenings {
         let (now, kept) = (serde_json::to_value(came_to(&happened)), serde_json::to_value(&kept));
-        assert_eq!(now.unwrap(), kept.unwrap(), "raise `VERSION` in opening/src/lib.rs");
+        assert_eq!(now.unwrap(), kept.unwrap(), "raise `VERSION` in crates/opening/src/lib.rs");
     }
 }
