@@ -1,5 +1,6 @@
 //! Places, stops and acts of projections in Postgres.
 
+mod migrations;
 mod rebuild;
 
 use std::convert::identity;
@@ -11,14 +12,12 @@ use usher_log::Partition;
 use usher_log::tenure::Cursor;
 use usher_reach::database::Database;
 
+pub use self::migrations::MIGRATIONS;
 pub(crate) use self::rebuild::is_in_partition;
 use crate::pool::in_time;
 pub use crate::pool::{database, pool, shares_sessions};
 use crate::progress::Ends;
 use crate::store::{ACTS_LISTED, Act, Batch, Checkpoint, Skip, Stop, StoreError, Takeover, ViewError};
-
-/// The tables, made by `usher migrate`.
-pub static MIGRATIONS: sqlx::migrate::Migrator = sqlx::migrate!("../migrations");
 
 /// Makes the tables of the views, or brings them up to date. Several at once
 /// are fine: they wait for each other.

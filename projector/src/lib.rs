@@ -5,10 +5,13 @@
 
 pub mod admin;
 mod ahead;
+#[cfg(feature = "servers")]
 pub mod analytics;
 pub mod announcer;
+#[cfg(feature = "servers")]
 mod answers;
 pub mod booking;
+#[cfg(feature = "servers")]
 pub mod checkpoints;
 pub mod dead_letter;
 mod followed;
@@ -17,6 +20,7 @@ pub mod judge;
 pub mod lanes;
 mod lineage;
 pub mod page;
+#[cfg(feature = "servers")]
 mod pool;
 pub mod progress;
 pub mod projection;
@@ -25,5 +29,9 @@ pub mod repair;
 mod standing;
 mod stops;
 pub mod store;
+#[cfg(feature = "servers")]
 mod tables;
 pub mod webhooks;
+
+/// The default name of the analysts' database role.
+pub const ANALYST: &str = "usher_analyst";

@@ -4,24 +4,23 @@
 //! the checkpoints of each projection, where the log ended when it last looked.
 //! A projector that is gone is told by how long ago that was.
 
+#[cfg(feature = "servers")]
+mod stored;
+
 use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
 use futures::future::{join_all, try_join_all};
-use sqlx::Row;
-use sqlx::postgres::PgRow;
 use tokio::time::{MissedTickBehavior, timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::debug;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition};
-use usher_reach::database::Database;
 
-use crate::checkpoints::{unreadable, unsigned};
-use crate::pool::in_time;
-use crate::queue::redis::RedisQueues;
+#[cfg(feature = "servers")]
+pub use self::stored::Kept;
 use crate::store::{Store, ViewError};
 
 /// How often a projector looks where the log ends.
@@ -117,45 +116,5 @@ impl ProgressReader for Beside {
         let offset = self.log.end(partition).await.map_err(|error| unreadable(error.to_string()))?;
         let end = End { offset, at: Timestamp::now() };
         Ok(progress.into_iter().map(|known| Progress { end: Some(end), ..known }).collect())
-    }
-}
-
-/// Of projections that run elsewhere, by what they keep in Redis and Postgres.
-pub struct Kept {
-    /// The queue views.
-    pub queues: RedisQueues,
-    /// The database of all others.
-    pub pool: Database,
-}
-
-#[async_trait]
-impl ProgressReader for Kept {
-    async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
-        Ok(vec![self.queues.progress(partition).await?])
-    }
-
-    async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
-        let query = sqlx::query(
-            "SELECT projection, COALESCE(places.position, 0) AS position, log_end, seen_at
-             FROM places FULL JOIN log_ends USING (projection, partition)
-             WHERE partition = $1 ORDER BY projection",
-        );
-        let asked =
-            async { query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(unreadable) };
-        let rows = in_time(asked, unreadable).await?;
-        let of_row = |row: &PgRow| -> Result<Progress, sqlx::Error> {
-            let (offset, at): (Option<i64>, Option<i64>) = (row.try_get("log_end")?, row.try_get("seen_at")?);
-            let end = offset.zip(at);
-            Ok(Progress {
-                projection: row.try_get("projection")?,
-                position: unsigned(row.try_get("position")?),
-                end: end.map(|(offset, at)| End { offset: unsigned(offset), at: Timestamp(at) }),
-            })
-        };
-        let mut progress = vec![self.queues.progress(partition).await?];
-        for row in &rows {
-            progress.push(of_row(row).map_err(unreadable)?);
-        }
-        Ok(progress)
     }
 }

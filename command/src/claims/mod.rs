@@ -7,6 +7,7 @@
 mod expiry;
 mod files;
 mod key_set;
+#[cfg(feature = "servers")]
 mod postgres;
 mod subject_keys;
 mod verify;
@@ -19,6 +20,7 @@ use usher_events::time::Timestamp;
 pub use expiry::{destroy_due, destroy_when_over};
 pub use files::KeyFiles;
 pub use key_set::KeySetError;
+#[cfg(feature = "servers")]
 pub use postgres::PostgresKeys;
 pub use subject_keys::{Kept, NoSubject, StoreFault, SubjectKey, SubjectKeyStore};
 pub use verify::{ClaimRefused, IssuerConfig, Person};

@@ -4,6 +4,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 pub mod aws;
+#[cfg(feature = "servers")]
 pub mod database;
 pub mod fetch;
 pub mod renewed;

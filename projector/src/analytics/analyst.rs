@@ -6,9 +6,6 @@ use sqlx::{AssertSqlSafe, Executor};
 /// What a role that usher made says of itself.
 const MADE_HERE: &str = "Made by usher migrate: reads the views of the schema analytics.";
 
-/// The role's usual name.
-pub const ANALYST: &str = "usher_analyst";
-
 /// Why the role is not there.
 #[derive(Debug, thiserror::Error)]
 pub enum AnalystError {
@@ -101,7 +98,7 @@ mod tests {
 
     #[test]
     fn a_role_s_name_needs_no_quotes() {
-        assert!([ANALYST, "a", "bi_2"].into_iter().all(is_name));
+        assert!([crate::ANALYST, "a", "bi_2"].into_iter().all(is_name));
         let long = "a".repeat(64);
         assert!(!["", "2nd", "_x", "Ann", "a b", "a\"; DROP", "ä", &long].into_iter().any(is_name));
     }

@@ -14,7 +14,8 @@ use crate::checkpoints::Checkpoints;
 use crate::store::Batch;
 use crate::tables::{Fault, Tables};
 
-pub use analyst::{ANALYST, AnalystError, Writes, let_analyst_in};
+pub use crate::ANALYST;
+pub use analyst::{AnalystError, Writes, let_analyst_in};
 pub use seat_events::PostgresSeatEvents;
 
 use facts::Facts;

@@ -7,6 +7,7 @@ mod hall;
 pub mod memory;
 mod names;
 mod operated;
+#[cfg(feature = "servers")]
 pub mod postgres;
 mod refund;
 mod rows;

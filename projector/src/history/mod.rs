@@ -2,6 +2,7 @@
 
 mod course;
 pub mod memory;
+#[cfg(feature = "servers")]
 pub mod postgres;
 
 use async_trait::async_trait;

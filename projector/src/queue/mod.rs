@@ -2,6 +2,7 @@
 
 mod halls;
 pub mod memory;
+#[cfg(feature = "servers")]
 pub mod redis;
 mod step;
 

@@ -14,6 +14,7 @@ mod message;
 mod naming;
 mod orphans;
 mod outbox;
+#[cfg(feature = "servers")]
 mod postgres;
 mod receiver;
 
@@ -23,6 +24,7 @@ pub use embedded::EmbeddedOutbox;
 pub use kind::Kind;
 pub use message::{Message, Order};
 pub use outbox::{Failure, Line, LineState, Outbox, OutboxError, in_time};
+#[cfg(feature = "servers")]
 pub use postgres::PostgresOutbox;
 pub use receiver::{Receiver, ReceiverConfig, ReceiverFault, mint};
 

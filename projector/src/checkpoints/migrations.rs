@@ -1,0 +1,35 @@
+//! The files of `migrations/`, compiled in. `sqlx::migrate!` would build sqlx a second time, for the host.
+
+use std::sync::LazyLock;
+
+use include_dir::{Dir, File, include_dir};
+use sqlx::SqlSafeStr;
+use sqlx::migrate::{Migration, MigrationType, Migrator};
+
+static FILES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../migrations");
+
+/// The schema migrations that `usher migrate` applies.
+pub static MIGRATIONS: LazyLock<Migrator> =
+    LazyLock::new(|| Migrator::with_migrations(FILES.files().filter_map(migration).collect()));
+
+/// Reads a file named `VERSION_DESCRIPTION.sql`.
+fn migration(file: &'static File<'static>) -> Option<Migration> {
+    let (version, description) = file.path().to_str()?.strip_suffix(".sql")?.split_once('_')?;
+    let (description, sql) = (description.replace('_', " ").into(), file.contents_utf8()?.into_sql_str());
+    Some(Migration::new(version.parse().ok()?, description, MigrationType::Simple, sql, false))
+}
+
+#[cfg(test)]
+mod tests {
+    use sqlx::migrate::resolve_blocking;
+
+    use super::*;
+
+    #[test]
+    fn every_migration_has_the_version_description_and_checksum_that_sqlx_gives_its_file() {
+        let key = |it: &Migration| (it.version, it.description.to_string(), it.checksum.to_vec(), it.no_tx);
+        let files = resolve_blocking(concat!(env!("CARGO_MANIFEST_DIR"), "/../migrations").as_ref()).unwrap();
+        assert_eq!(files.len(), FILES.files().count());
+        assert!(MIGRATIONS.iter().map(key).eq(files.iter().map(|(migration, _)| key(migration))));
+    }
+}

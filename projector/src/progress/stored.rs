@@ -1,0 +1,54 @@
+//! The progress that projectors store in Redis and Postgres.
+
+use async_trait::async_trait;
+use sqlx::Row;
+use sqlx::postgres::PgRow;
+use usher_events::time::Timestamp;
+use usher_log::Partition;
+use usher_reach::database::Database;
+
+use super::{End, Progress, ProgressReader};
+use crate::checkpoints::{unreadable, unsigned};
+use crate::pool::in_time;
+use crate::queue::redis::RedisQueues;
+use crate::store::ViewError;
+
+/// Of projections that run elsewhere, by what they keep in Redis and Postgres.
+pub struct Kept {
+    /// The queue views.
+    pub queues: RedisQueues,
+    /// The database of all others.
+    pub pool: Database,
+}
+
+#[async_trait]
+impl ProgressReader for Kept {
+    async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
+        Ok(vec![self.queues.progress(partition).await?])
+    }
+
+    async fn progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
+        let query = sqlx::query(
+            "SELECT projection, COALESCE(places.position, 0) AS position, log_end, seen_at
+             FROM places FULL JOIN log_ends USING (projection, partition)
+             WHERE partition = $1 ORDER BY projection",
+        );
+        let asked =
+            async { query.bind(partition.cast_signed()).fetch_all(&self.pool).await.map_err(unreadable) };
+        let rows = in_time(asked, unreadable).await?;
+        let of_row = |row: &PgRow| -> Result<Progress, sqlx::Error> {
+            let (offset, at): (Option<i64>, Option<i64>) = (row.try_get("log_end")?, row.try_get("seen_at")?);
+            let end = offset.zip(at);
+            Ok(Progress {
+                projection: row.try_get("projection")?,
+                position: unsigned(row.try_get("position")?),
+                end: end.map(|(offset, at)| End { offset: unsigned(offset), at: Timestamp(at) }),
+            })
+        };
+        let mut progress = vec![self.queues.progress(partition).await?];
+        for row in &rows {
+            progress.push(of_row(row).map_err(unreadable)?);
+        }
+        Ok(progress)
+    }
+}
