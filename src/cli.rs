@@ -1,23 +1,24 @@
 //! The command line.
 
-use std::io::{ErrorKind, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
+use usher_audit_cli::AuditAct;
+use usher_audit_cli::verify_draw::VerifyDraw;
+use usher_backup::log_copy::{self, LogAct};
+use usher_config::Config;
 use usher_events::time::Timestamp;
-use usher_projector::analytics::ANALYST;
+use usher_import::PlanCommand;
+use usher_projector::ANALYST;
+use usher_runtime::RoleError;
+use usher_runtime::shutdown::Shutdown;
+use usher_text::terminal::{fail, say};
 
-use crate::audit::{self, AuditAct};
-use crate::config::Config;
-use crate::keys::{self, SigningKeysAct};
-use crate::log_copy::{self, LogAct};
-use crate::plan::PlanCommand;
+use crate::roles::signing_keys::SigningKeysAct;
 use crate::sample::sample_opening;
-use crate::shutdown::Shutdown;
-use crate::verify_draw::VerifyDraw;
-use crate::{cores, export, logging, rehearse, roles};
+use crate::{cores, logging, roles};
 
 /// Waiting room and seat reservation for ticket onsales: a fair queue, no double bookings, and results that anyone
 /// can verify.
@@ -63,7 +64,7 @@ enum Role {
     ///
     /// Exit codes: 0 if every rule held, 1 if a rule was violated, 2 if the rehearsal could not run, 3 if the log
     /// could not be read. API keys come from the settings, e.g. USHER_AUTH__OPERATOR_KEY.
-    Rehearse(Box<rehearse::Options>),
+    Rehearse(Box<usher_rehearsal::Options>),
     /// Verify openings and explain their outcomes, using only the log.
     ///
     /// Read-only: needs no write access, and is safe to run while usher is running.
@@ -72,7 +73,7 @@ enum Role {
         act: Box<AuditAct>,
     },
     /// Export an opening as tables for spreadsheets and analysis (see docs/analytics.md).
-    Export(Box<export::Options>),
+    Export(Box<usher_export::Options>),
     /// Generate a key, and print it with the settings to configure.
     Key {
         /// Key type.
@@ -184,7 +185,7 @@ impl Cli {
     /// Runs the role until it ends or is told to stop.
     pub(crate) fn run(self) -> ExitCode {
         match &self.role {
-            Role::Settings => return say(include_str!("../usher.default.toml")),
+            Role::Settings => return say(usher_config::DEFAULTS),
             Role::Key { kind } => return roles::key::mint(*kind),
             Role::Sample => return say(&format!("{}\n", sample_opening(Timestamp::now()))),
             Role::VerifyDraw(verify) => return verify.run(),
@@ -210,16 +211,19 @@ impl Cli {
         if let Role::Rehearse(options) = self.role {
             return runtime.block_on(async {
                 match Shutdown::on_signal(Duration::ZERO) {
-                    Ok(shutdown) => rehearse::run(config, file.as_deref(), *options, shutdown.stop).await,
+                    Ok(shutdown) => {
+                        usher_rehearsal::run(config, file.as_deref(), *options, shutdown.stop).await
+                    }
                     Err(error) => fail(&format!("signals: {error}")),
                 }
             });
         }
         if let Role::Audit { act } = self.role {
-            return runtime.block_on(audit::run(config, *act));
+            return runtime.block_on(usher_audit_cli::run(config, *act));
         }
         if let Role::Export(options) = self.role {
-            return runtime.block_on(async { audit::exit(export::run(&config, *options).await) });
+            return runtime
+                .block_on(async { usher_audit_cli::exit(usher_export::run(&config, *options).await) });
         }
         let result = runtime.block_on(run_role(self.role, config));
         usher_trace::stop();
@@ -235,18 +239,27 @@ impl Cli {
     }
 }
 
-async fn run_role(role: Role, config: Config) -> Result<(), roles::RoleError> {
+async fn run_role(role: Role, config: Config) -> Result<(), RoleError> {
     let shutdown = Shutdown::on_signal(Duration::from_secs(config.http.shutdown_delay_s))?;
     match role {
         Role::Serve { sample } => roles::serve::run(config, sample, shutdown).await,
+        #[cfg(feature = "servers")]
         Role::Command { sample } => roles::command::run(config, sample, shutdown).await,
+        #[cfg(feature = "servers")]
         Role::Projector(Projector { act: None }) => roles::projector::run(config, shutdown).await,
+        #[cfg(feature = "servers")]
         Role::Projector(Projector { act: Some(act) }) => roles::projector::act(config, act).await,
+        #[cfg(feature = "servers")]
         Role::Query => roles::query::run(config, shutdown).await,
         Role::Log { act } => log_copy::act(config, act, shutdown.stop).await,
         Role::Subjects { act } => roles::subjects::act(config, act).await,
-        Role::SigningKeys { act } => keys::signing_keys(config, act).await,
+        Role::SigningKeys { act } => roles::signing_keys::act(config, act).await,
+        #[cfg(feature = "servers")]
         Role::Migrate { repair, analyst } => roles::migrate::run(config, repair, analyst).await,
+        #[cfg(not(feature = "servers"))]
+        Role::Command { .. } | Role::Projector(_) | Role::Query | Role::Migrate { .. } => {
+            Err(RoleError::NoServers)
+        }
         Role::Rehearse(_)
         | Role::Audit { .. }
         | Role::Export(_)
@@ -256,22 +269,4 @@ async fn run_role(role: Role, config: Config) -> Result<(), roles::RoleError> {
         | Role::Settings
         | Role::Sample => Ok(()),
     }
-}
-
-/// Prints what was asked for to standard output. Whoever has read enough of it
-/// closes the pipe, as `head` does: then there is nobody to print for.
-pub(crate) fn say(text: &str) -> ExitCode {
-    let mut out = std::io::stdout().lock();
-    match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(fault) if fault.kind() == ErrorKind::BrokenPipe => ExitCode::SUCCESS,
-        Err(fault) => fail(&format!("standard output: {fault}")),
-    }
-}
-
-/// Says on standard error what went wrong before there was a log.
-#[allow(clippy::print_stderr, reason = "there is no log yet")]
-pub(crate) fn fail(text: &str) -> ExitCode {
-    eprintln!("usher: {text}");
-    ExitCode::FAILURE
 }

@@ -3,9 +3,8 @@
 use std::io::IsTerminal;
 
 use tracing_subscriber::EnvFilter;
-
-use crate::config::{Trace, TraceFormat};
-use crate::roles::RoleError;
+use usher_config::{Trace, TraceFormat};
+use usher_runtime::RoleError;
 
 /// Sends log lines to standard error, as the settings say.
 pub(crate) fn start(trace: &Trace) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {

@@ -2,34 +2,23 @@
 //! and G8". One binary, its roles as subcommands.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
+#![cfg_attr(not(feature = "servers"), allow(dead_code, unused_imports, reason = "the full build uses them"))]
 
-mod audit;
 mod beacons;
 mod cli;
-mod config;
 mod cores;
-mod export;
-mod inventory;
-mod keys;
-mod log_copy;
 mod logging;
-mod logs;
-mod open_files;
 mod pages;
-mod plan;
-mod rehearse;
 mod roles;
 mod sample;
-mod secrets;
-mod shutdown;
-mod text_file;
-mod verify_draw;
 
 use std::process::ExitCode;
 use std::time::Duration;
 
 use clap::Parser;
 use mimalloc::MiMalloc;
+use usher_runtime::open_files;
+use usher_text::terminal;
 
 /// Requests, commands and records are made in one thread and freed in another,
 /// which costs the system's allocator much more.
@@ -43,11 +32,12 @@ const KAFKA_ENDS_WITHIN: Duration = Duration::from_secs(5);
 fn main() -> ExitCode {
     // Before anything that may speak TLS: several libraries panic without one.
     if rustls::crypto::aws_lc_rs::default_provider().install_default().is_err() {
-        return cli::fail("another TLS provider was installed before ours");
+        return terminal::fail("another TLS provider was installed before ours");
     }
     open_files::raise_limit();
     let code = cli::Cli::parse().run();
     // Their threads use what the end of the process takes down.
+    #[cfg(feature = "servers")]
     usher_log::kafka::wait_for_ended(KAFKA_ENDS_WITHIN);
     code
 }

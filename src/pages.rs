@@ -10,11 +10,11 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use bytes::Bytes;
+use include_dir::{Dir, include_dir};
+use usher_config::Pages;
 use usher_http::compressed::Compressed;
 use usher_http::etag;
 use usher_http::problem::Problem;
-
-use crate::config::Pages;
 
 /// Scripts, styles and pictures come from here alone, nothing is inline, and
 /// nobody frames a page. The only scripts that a page names are its workers: for
@@ -27,19 +27,11 @@ const CACHE: &str = "public, max-age=0, must-revalidate";
 
 /// A file with its kind and ETag.
 struct File {
-    name: &'static str,
+    name: String,
     kind: &'static str,
     text: Cow<'static, str>,
     etag: HeaderValue,
     compressed: Compressed,
-}
-
-macro_rules! files {
-    ($($name:literal: $kind:expr),+ $(,)?) => {
-        static FILES: LazyLock<Vec<File>> = LazyLock::new(|| vec![
-            $(File::new($name, $kind, include_str!(concat!("../web/", $name)))),+
-        ]);
-    };
 }
 
 /// Where the organiser's logo is.
@@ -51,134 +43,43 @@ const HTML: &str = "text/html; charset=utf-8";
 const STYLE: &str = "text/css; charset=utf-8";
 const SCRIPT: &str = "text/javascript; charset=utf-8";
 
-files! {
-    "console/acts.js": SCRIPT,
-    "console/alarms.js": SCRIPT,
-    "console/booking-deeds.js": SCRIPT,
-    "console/change-kinds.js": SCRIPT,
-    "console/change.js": SCRIPT,
-    "console/chart.js": SCRIPT,
-    "console/console.css": STYLE,
-    "console/console.html": HTML,
-    "console/console.js": SCRIPT,
-    "console/day.css": STYLE,
-    "console/desk.js": SCRIPT,
-    "console/dock.js": SCRIPT,
-    "console/door-book.js": SCRIPT,
-    "console/door-camera.js": SCRIPT,
-    "console/door-code.js": SCRIPT,
-    "console/door-list.js": SCRIPT,
-    "console/door-worker.js": SCRIPT,
-    "console/door.js": SCRIPT,
-    "console/draft-fields.js": SCRIPT,
-    "console/draft-halls.js": SCRIPT,
-    "console/draft-prices.js": SCRIPT,
-    "console/draft-rehearsal.js": SCRIPT,
-    "console/draft.js": SCRIPT,
-    "console/edits.js": SCRIPT,
-    "console/find-search.js": SCRIPT,
-    "console/find.js": SCRIPT,
-    "console/flow.js": SCRIPT,
-    "console/hall-drawing.js": SCRIPT,
-    "console/hall-plan.js": SCRIPT,
-    "console/hall.js": SCRIPT,
-    "console/kept.js": SCRIPT,
-    "console/keys.js": SCRIPT,
-    "console/line.js": SCRIPT,
-    "console/list-columns.js": SCRIPT,
-    "console/lists.js": SCRIPT,
-    "console/live-seats.js": SCRIPT,
-    "console/markup.js": SCRIPT,
-    "console/new-opening.js": SCRIPT,
-    "console/night.css": STYLE,
-    "console/notices.js": SCRIPT,
-    "console/openings-list.js": SCRIPT,
-    "console/plan-files.js": SCRIPT,
-    "console/question.js": SCRIPT,
-    "console/remembered.js": SCRIPT,
-    "console/report.js": SCRIPT,
-    "console/rule-meanings.js": SCRIPT,
-    "console/rules.js": SCRIPT,
-    "console/sale-deeds.js": SCRIPT,
-    "console/say.js": SCRIPT,
-    "console/screens.js": SCRIPT,
-    "console/seat-deeds.js": SCRIPT,
-    "console/seat-move.js": SCRIPT,
-    "console/seat-panel.js": SCRIPT,
-    "console/seat-search.js": SCRIPT,
-    "console/shell.js": SCRIPT,
-    "console/tonight-figures.js": SCRIPT,
-    "console/tonight-halls.js": SCRIPT,
-    "console/tonight.js": SCRIPT,
-    "console/top.js": SCRIPT,
-    "console/venue-time.js": SCRIPT,
-    "console/watch.js": SCRIPT,
-    "console/webhooks.js": SCRIPT,
-    "languages/de.js": SCRIPT,
-    "languages/en.js": SCRIPT,
-    "languages/es.js": SCRIPT,
-    "languages/ja.js": SCRIPT,
-    "languages/ko.js": SCRIPT,
-    "languages/zh.js": SCRIPT,
-    "openings/openings.html": HTML,
-    "openings/openings.js": SCRIPT,
-    "qr/decode.js": SCRIPT,
-    "seats/areas.js": SCRIPT,
-    "seats/auditorium.js": SCRIPT,
-    "seats/best.js": SCRIPT,
-    "seats/blocks.js": SCRIPT,
-    "seats/calendar.js": SCRIPT,
-    "seats/cells.js": SCRIPT,
-    "seats/checkout.js": SCRIPT,
-    "seats/choice.js": SCRIPT,
-    "seats/element.js": SCRIPT,
-    "seats/figures.js": SCRIPT,
-    "seats/hall.js": SCRIPT,
-    "seats/holds.js": SCRIPT,
-    "seats/live-hall.js": SCRIPT,
-    "seats/prices.js": SCRIPT,
-    "seats/seat-feed.js": SCRIPT,
-    "seats/seat-map.js": SCRIPT,
-    "seats/seat-names.js": SCRIPT,
-    "seats/seat-panels.js": SCRIPT,
-    "seats/seats.css": STYLE,
-    "seats/seats.js": SCRIPT,
-    "seats/section-map.js": SCRIPT,
-    "seats/sections.js": SCRIPT,
-    "seats/showings.js": SCRIPT,
-    "seats/ticket-file.js": SCRIPT,
-    "seats/wishes.js": SCRIPT,
-    "seats/zoom.js": SCRIPT,
-    "shared/digest.js": SCRIPT,
-    "shared/events.js": SCRIPT,
-    "shared/fans.css": STYLE,
-    "shared/icon.svg": "image/svg+xml",
-    "shared/language.js": SCRIPT,
-    "shared/listing.js": SCRIPT,
-    "shared/money.js": SCRIPT,
-    "shared/onward.js": SCRIPT,
-    "shared/organiser.js": SCRIPT,
-    "shared/session.js": SCRIPT,
-    "shared/words.js": SCRIPT,
-    "waiting-room/attention.js": SCRIPT,
-    "waiting-room/draw-check.js": SCRIPT,
-    "waiting-room/feed.js": SCRIPT,
-    "waiting-room/hall-view.js": SCRIPT,
-    "waiting-room/notifier.js": SCRIPT,
-    "waiting-room/place.js": SCRIPT,
-    "waiting-room/receipt.js": SCRIPT,
-    "waiting-room/scene.js": SCRIPT,
-    "waiting-room/story.js": SCRIPT,
-    "waiting-room/verify.js": SCRIPT,
-    "waiting-room/waiting-room.html": HTML,
-    "waiting-room/waiting-room.js": SCRIPT,
-}
+/// The folders of `web/`, except its tests.
+static FOLDERS: [(&str, Dir<'_>); 7] = [
+    ("console", include_dir!("$CARGO_MANIFEST_DIR/web/console")),
+    ("languages", include_dir!("$CARGO_MANIFEST_DIR/web/languages")),
+    ("openings", include_dir!("$CARGO_MANIFEST_DIR/web/openings")),
+    ("qr", include_dir!("$CARGO_MANIFEST_DIR/web/qr")),
+    ("seats", include_dir!("$CARGO_MANIFEST_DIR/web/seats")),
+    ("shared", include_dir!("$CARGO_MANIFEST_DIR/web/shared")),
+    ("waiting-room", include_dir!("$CARGO_MANIFEST_DIR/web/waiting-room")),
+];
+
+static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
+    let embedded = |folder: &str, file: &'static include_dir::File<'_>| {
+        let name = file.path().to_str()?;
+        let kind = match name.rsplit('.').next()? {
+            "html" => HTML,
+            "css" => STYLE,
+            "js" => SCRIPT,
+            "svg" => "image/svg+xml",
+            _ => return None,
+        };
+        Some(File::new(&format!("{folder}/{name}"), kind, file.contents_utf8()?))
+    };
+    FOLDERS.iter().flat_map(|(folder, dir)| dir.files().filter_map(|file| embedded(folder, file))).collect()
+});
 
 impl File {
-    fn new(name: &'static str, kind: &'static str, text: impl Into<Cow<'static, str>>) -> Self {
+    fn new(name: &str, kind: &'static str, text: impl Into<Cow<'static, str>>) -> Self {
         let text = text.into();
         // Weak, as it comes compressed, too.
-        Self { name, kind, etag: etag::weak(text.as_bytes()), text, compressed: Compressed::default() }
+        Self {
+            name: name.to_owned(),
+            kind,
+            etag: etag::weak(text.as_bytes()),
+            text,
+            compressed: Compressed::default(),
+        }
     }
 
     fn find(name: &str) -> Option<&'static Self> {
@@ -203,10 +104,10 @@ fn modules(page: &str) -> Vec<&'static str> {
     let script =
         page.split("<script type=\"module\" src=\"/web/").nth(1).and_then(|rest| rest.split('"').next());
     let mut found: Vec<&'static str> =
-        script.and_then(File::find).map(|file| file.name).into_iter().collect();
+        script.and_then(File::find).map(|file| &*file.name).into_iter().collect();
     let mut at = 0;
     while let Some(file) = found.get(at).and_then(|name| File::find(name)) {
-        for name in imported(file).filter_map(|name| File::find(&name).map(|file| file.name)) {
+        for name in imported(file).filter_map(|name| File::find(&name).map(|file| &*file.name)) {
             if !found.contains(&name) {
                 found.push(name);
             }
@@ -289,7 +190,7 @@ fn send_file(file: &File, headers: &HeaderMap) -> Response {
         *response.body_mut() = Body::from(body);
     }
     let response = headed(response, file.kind, &file.etag);
-    match file.name {
+    match &*file.name {
         // The door reads tickets with the camera.
         CONSOLE => {
             ([(PERMISSIONS, "camera=(self), geolocation=(), microphone=()")], response).into_response()
@@ -368,6 +269,18 @@ mod tests {
     async fn what_a_browser_has_is_not_sent_again() {
         let etag = get_at("/web/shared/words.js", None).await.headers()[header::ETAG].clone();
         assert_eq!(get_at("/web/shared/words.js", Some(&etag)).await.status(), StatusCode::NOT_MODIFIED);
+    }
+
+    #[test]
+    fn every_file_of_the_pages_is_served() {
+        let list = |dir| std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
+        let web = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("web");
+        for folder in list(web.clone()).filter(|path| path.is_dir() && !path.ends_with("tests")) {
+            for path in list(folder) {
+                let name = path.strip_prefix(&web).unwrap().to_str().unwrap();
+                assert!(name.contains("/.") || File::find(name).is_some(), "{name} is not embedded");
+            }
+        }
     }
 
     #[test]

@@ -2,6 +2,7 @@
 //! crate decides nothing.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
+#![cfg_attr(not(feature = "servers"), allow(dead_code, unused_imports, reason = "the full build uses them"))]
 
 pub mod admin;
 mod ahead;

@@ -3,9 +3,8 @@
 
 use secrecy::{ExposeSecret, SecretString};
 use tracing::{info, warn};
+use usher_config::Config;
 use usher_http::auth::KeyKind;
-
-use crate::config::Config;
 
 /// The long-running roles.
 #[derive(Clone, Copy, PartialEq, Eq)]

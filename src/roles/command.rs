@@ -11,21 +11,21 @@ use tracing::{info, warn};
 use usher_command::claims::Claims;
 use usher_command::http::{CommandState, Forwarder};
 use usher_command::writer::{WriterThreads, Writers};
+use usher_config::Config;
 use usher_events::formats;
 use usher_http::server::{Gate, Readiness};
+use usher_keys::{Registrar, Writing};
 use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog, Suggestions};
+use usher_runtime::listener::Surroundings;
+use usher_runtime::shutdown::Shutdown;
+use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
 
 use super::capabilities::{self, Service};
 use super::health::Ownerless;
-use super::parts::{self, Surroundings};
 use super::staff::Staff;
-use super::{RoleError, metrics, own_address, servers, subjects, topic, versions};
-use crate::config::Config;
-use crate::keys::{Registrar, Writing};
-use crate::logging;
-use crate::sample;
-use crate::shutdown::Shutdown;
+use super::{own_address, parts, servers, subjects, topic, versions};
+use crate::{logging, sample};
 
 /// How often to look whether all parts are well.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
@@ -37,13 +37,13 @@ const END_WITHIN: Duration = Duration::from_secs(20);
 /// Runs until told to stop.
 pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
-    let kafka = servers::kafka(&config)?;
+    let kafka = connect::kafka(&config)?;
     config.outcomes_come_in_time()?;
-    let draw_keys = parts::draw_keys(&config, None)?;
-    let passes = parts::passes(&config, None)?;
-    let receipts = Some(parts::receipts(&config, None)?);
-    let keys = parts::keys(&config, Vec::new())?;
-    let listener = parts::listen(&config, 8081).await?;
+    let draw_keys = key_rings::draw_keys(&config, None)?;
+    let passes = key_rings::passes(&config, None)?;
+    let receipts = Some(key_rings::receipts(&config, None)?);
+    let keys = key_rings::keys(&config, Vec::new())?;
+    let listener = listener::listen(&config, 8081).await?;
     let reached_at = own_address::of(listener.local_addr()?, &config.kafka.brokers);
     let address = parts::reachable(&config, reached_at)?;
     let metrics = metrics::start()?;
@@ -62,7 +62,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let join_rates = parts::join_rates(&config)?;
     parts::tell_of_proxies(&join_rates, readiness.clone());
     let has_database = !config.postgres.url.expose_secret().is_empty();
-    let database = has_database.then(|| servers::postgres(&config)).transpose()?;
+    let database = has_database.then(|| connect::postgres(&config)).transpose()?;
     let staff = Staff::over(database.clone(), "command", keys.clone(), &config)?;
     let state =
         CommandState { writers: writers.writers(), keys, draw_keys, passes, receipts, claims, join_rates };
@@ -97,7 +97,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let ownership = owning.spawn(stop.clone(), handed_over.clone());
     let closing = Shutdown { stop: handed_over, ..shutdown };
     capabilities::log_disabled(Service::Command, &config);
-    let served = parts::serve(&config, listener, routes, openapi, surroundings, closing).await;
+    let served = listener::serve(&config, listener, routes, openapi, surroundings, closing).await;
     stop.cancel();
     let owned = ownership.await.map_err(|error| RoleError::Other(error.to_string()))?;
     let ended = tokio::task::spawn_blocking(move || match Arc::try_unwrap(writers) {
@@ -133,7 +133,7 @@ async fn claims(
     if config.claims.issuers.is_empty() && config.postgres.url.expose_secret().is_empty() {
         return Ok(Arc::new(Claims::none()));
     }
-    let store = subjects::in_database(config)?;
+    let store = connect::subject_keys(config)?;
     let claims = subjects::claims(config, &store).await?;
     subjects::watch(config, store, writers, stop);
     Ok(claims)

@@ -5,8 +5,9 @@ use std::process::ExitCode;
 use secrecy::{ExposeSecret, SecretString};
 use usher_http::{auth, key_ring};
 use usher_projector::webhooks;
+use usher_text::terminal;
 
-use crate::cli::{self, KeyKind};
+use crate::cli::KeyKind;
 
 /// Prints a new key, and what to configure: of an API key only the hash is kept.
 pub(crate) fn mint(kind: KeyKind) -> ExitCode {
@@ -17,12 +18,12 @@ pub(crate) fn mint(kind: KeyKind) -> ExitCode {
         KeyKind::Reader => auth::KeyKind::Reader,
         KeyKind::Merchant => auth::KeyKind::Merchant,
         KeyKind::Pass | KeyKind::Receipt => return mint_signing_key(),
-        KeyKind::Webhook => return cli::say(&format!("{}\n", webhooks::mint().expose_secret())),
+        KeyKind::Webhook => return terminal::say(&format!("{}\n", webhooks::mint().expose_secret())),
     };
     let name = kind.name();
     let (key, config) = auth::mint_key(&format!("{name}-1"), kind);
     let (key, hash) = (key.expose_secret(), config.sha256);
-    cli::say(&format!(
+    terminal::say(&format!(
         "key (shown once): {key}\nfor the settings:  {{ name = \"{name}-1\", kind = \"{name}\", sha256 = \"{hash}\" }}\n"
     ))
 }
@@ -30,7 +31,7 @@ pub(crate) fn mint(kind: KeyKind) -> ExitCode {
 fn mint_signing_key() -> ExitCode {
     let secret = SecretString::from(auth::mint());
     match key_ring::id_of(&secret) {
-        Ok(id) => cli::say(&format!("{{ id = \"{id}\", secret = \"{}\" }}\n", secret.expose_secret())),
-        Err(error) => cli::fail(&error.to_string()),
+        Ok(id) => terminal::say(&format!("{{ id = \"{id}\", secret = \"{}\" }}\n", secret.expose_secret())),
+        Err(error) => terminal::fail(&error.to_string()),
     }
 }

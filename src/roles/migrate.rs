@@ -2,18 +2,22 @@
 
 use secrecy::ExposeSecret;
 use tracing::{info, warn};
+use usher_backup::logs::{Place, logged_keys};
+use usher_config::{Config, ConfigError};
+use usher_keys::KeyStore;
 use usher_log::kafka::{KafkaConfig, ensure_topics, repair_topic};
 use usher_projector::analytics::{Writes, let_analyst_in};
 use usher_projector::checkpoints::MIGRATIONS;
+use usher_reach::database::Database;
+use usher_runtime::{RoleError, connect, failed};
 
-use super::{RoleError, servers};
-use crate::config::{Config, ConfigError};
+use super::servers;
 
 /// Does what is configured: topics where there are brokers, tables where
 /// there is a database, and the role of analysts that was asked for. With
 /// `repair` a topic whose settings are wrong is mended. Safe to repeat.
 pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -> Result<(), RoleError> {
-    let kafka = servers::kafka(&config);
+    let kafka = connect::kafka(&config);
     let has_database = !config.postgres.url.expose_secret().is_empty();
     match kafka {
         Ok(kafka) => {
@@ -32,11 +36,11 @@ pub(crate) async fn run(config: Config, repair: bool, analyst: Option<String>) -
         Err(_) => info!("kafka.brokers is not set; skipping the topics"),
     }
     if has_database {
-        let pool = servers::postgres(&config)?;
+        let pool = connect::postgres(&config)?;
         servers::refuse_shared_sessions(&pool).await?;
         MIGRATIONS.run(&pool).await.map_err(|error| RoleError::Other(format!("the tables: {error}")))?;
         info!("the tables are up to date");
-        crate::keys::seed_database(&config, &pool).await?;
+        seed_database(&config, &pool).await?;
         if let Some(role) = analyst {
             let writes = let_analyst_in(&pool, &role).await;
             let writes = writes.map_err(|error| RoleError::Other(error.to_string()))?;
@@ -64,6 +68,21 @@ async fn mend(kafka: &KafkaConfig) -> Result<(), RoleError> {
     }
     if mended.is_empty() {
         info!(topic = kafka.topic, "the topic's settings need no repair");
+    }
+    Ok(())
+}
+
+/// Gives a new database the register from the log. Without one, roles that do not read key
+/// events refuse all API keys.
+async fn seed_database(config: &Config, database: &Database) -> Result<(), RoleError> {
+    let store = KeyStore::Database(database.clone());
+    if store.read().await.map_err(failed)?.is_none() {
+        match logged_keys(config, &Place::Kafka(None), u64::MAX).await {
+            Ok(register) => store.merge(&register).await.map_err(failed)?,
+            Err(error) => {
+                warn!(%error, "cannot read key revocations from the log: `query` refuses API keys until a `command` has stored them")
+            }
+        }
     }
     Ok(())
 }

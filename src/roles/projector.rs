@@ -9,6 +9,8 @@ use async_trait::async_trait;
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
+use usher_config::Config;
+use usher_export::schedule;
 use usher_http::server::{Gate, Readiness};
 use usher_log::Log;
 use usher_log::kafka::{self, KafkaLog};
@@ -21,18 +23,18 @@ use usher_projector::projection::{self, Announcer, Projections};
 use usher_projector::queue::redis;
 use usher_projector::store::{Store, StoreError};
 use usher_reach::database::Database;
+use usher_runtime::listener::Surroundings;
+use usher_runtime::shutdown::Shutdown;
+use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
+use usher_text::terminal;
 
 use self::sharing::Sharing;
 use super::capabilities::{self, Service};
-use super::parts::{self, Surroundings};
 use super::staff::Staff;
 use super::webhooks::Webhooks;
-use super::{RoleError, health, metrics, servers, topic};
-use crate::cli::{self, ProjectorAct};
-use crate::config::Config;
-use crate::export::schedule;
+use super::{health, servers, topic};
+use crate::cli::ProjectorAct;
 use crate::logging;
-use crate::shutdown::Shutdown;
 
 /// How long the steps under way may take when told to stop.
 const END_WITHIN: Duration = Duration::from_secs(10);
@@ -66,9 +68,9 @@ struct Stores {
 
 impl Stores {
     fn new(config: &Config) -> Result<Self, RoleError> {
-        let pool = servers::postgres(config)?;
+        let pool = connect::postgres(config)?;
         Ok(Self {
-            queues: Arc::new(servers::queues(config)?.with_archive(pool.clone())),
+            queues: Arc::new(connect::queues(config)?.with_archive(pool.clone())),
             bookings: Arc::new(PostgresBookings::new(pool.clone())),
             others: [
                 Arc::new(PostgresHistory::new(pool.clone())),
@@ -87,13 +89,13 @@ impl Stores {
 /// Runs until told to stop.
 pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleError> {
     let (config, stop) = (Arc::new(config), shutdown.stop.clone());
-    let kafka = servers::kafka(&config)?;
+    let kafka = connect::kafka(&config)?;
     let webhooks = Webhooks::in_database(&config)?;
     let stores = Stores::new(&config)?;
-    let queues = servers::queues(&config)?;
-    let keys = parts::keys(&config, Vec::new())?;
+    let queues = connect::queues(&config)?;
+    let keys = key_rings::keys(&config, Vec::new())?;
     let staff = Staff::over(Some(stores.database.clone()), "projector", keys, &config)?;
-    let listener = parts::listen(&config, 8083).await?;
+    let listener = listener::listen(&config, 8083).await?;
     let metrics = metrics::start()?;
     logging::follow(&config.trace, "projector")?;
     let readiness = Readiness::default();
@@ -117,7 +119,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     let surroundings = Surroundings { readiness, gate: Gate::new(true), metrics };
     let (routes, openapi) = staff.router(&config, &surroundings, &stop).await?;
     capabilities::log_disabled(Service::Projector, &config);
-    let served = parts::serve(&config, listener, routes, openapi, surroundings, shutdown).await;
+    let served = listener::serve(&config, listener, routes, openapi, surroundings, shutdown).await;
     stop.cancel();
     match tokio::time::timeout(END_WITHIN, &mut projecting).await {
         Ok(projected) => projected.map_err(|error| RoleError::Other(error.to_string()))??,
@@ -248,7 +250,7 @@ pub(crate) async fn act(config: Config, act: ProjectorAct) -> Result<(), RoleErr
                             "offset": stop.offset, "reason": stop.reason, "since": stop.at.to_rfc3339(),
                         })),
                     });
-                    cli::say(&format!("{line}\n"));
+                    terminal::say(&format!("{line}\n"));
                 }
             }
             Ok(())
@@ -256,21 +258,21 @@ pub(crate) async fn act(config: Config, act: ProjectorAct) -> Result<(), RoleErr
         ProjectorAct::Resume { projection, partition, by } => {
             let store = named(&stores, &projection)?;
             match projection::resume(&**store, partition, &by).await.map_err(failed)? {
-                Some(stop) => cli::say(&format!(
+                Some(stop) => terminal::say(&format!(
                     "{projection} of partition {partition} tries offset {} again\n",
                     stop.offset
                 )),
-                None => cli::say(&format!("{projection} of partition {partition} has not stopped\n")),
+                None => terminal::say(&format!("{projection} of partition {partition} has not stopped\n")),
             };
             Ok(())
         }
         ProjectorAct::Skip { projection, partition, offset, by, reason } => {
             let store = named(&stores, &projection)?;
-            let kafka = servers::kafka(&config)?;
+            let kafka = connect::kafka(&config)?;
             let log = KafkaLog::new(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
             projection::skip(&log, &**store, partition, offset, &by, &reason).await.map_err(failed)?;
             info!(projection, partition, offset, by, reason, "a record was skipped");
-            cli::say(&format!("{projection} of partition {partition} goes on after offset {offset}\n"));
+            terminal::say(&format!("{projection} of partition {partition} goes on after offset {offset}\n"));
             Ok(())
         }
     }

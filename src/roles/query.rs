@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use tracing::info;
+use usher_config::Config;
 use usher_http::server::{Gate, Readiness};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
@@ -10,23 +11,23 @@ use usher_projector::progress::Kept;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_query::{QueryState, Readers};
+use usher_runtime::listener::Surroundings;
+use usher_runtime::shutdown::Shutdown;
+use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
 
 use super::capabilities::{self, Service};
-use super::parts::{self, Surroundings};
 use super::staff::Staff;
-use super::{RoleError, health, metrics, servers};
-use crate::config::Config;
-use crate::shutdown::Shutdown;
+use super::{health, parts, servers};
 
 /// Runs until told to stop.
 pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
-    let queues = servers::queues(&config)?;
-    let pool = servers::postgres(&config)?;
+    let queues = connect::queues(&config)?;
+    let pool = connect::postgres(&config)?;
     let queues = queues.with_archive(pool.clone());
     let bookings = PostgresBookings::new(pool.clone());
-    let keys = parts::keys(&config, Vec::new())?;
-    let listener = parts::listen(&config, 8082).await?;
+    let keys = key_rings::keys(&config, Vec::new())?;
+    let listener = listener::listen(&config, 8082).await?;
     let metrics = metrics::start()?;
     let readiness = Readiness::default();
     servers::watch_store("redis", Arc::new(queues.clone()), readiness.clone(), stop.clone());
@@ -34,7 +35,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     servers::watch_optional_store("postgres", Arc::new(bookings.clone()), readiness.clone(), stop.clone());
     servers::watch_pooler(pool.clone(), readiness.clone(), stop.clone());
     let announcer = Announcer::default();
-    let client = servers::redis_client(&config)?;
+    let client = connect::redis_client(&config)?;
     let listening = tokio::spawn(redis::listen(client, config.redis.prefix.clone(), announcer.clone()));
     let checking = check_partitions(queues.clone(), config.log.partitions);
     let staff = Staff::over(Some(pool.clone()), "query", keys.clone(), &config)?;
@@ -58,7 +59,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     openapi.merge(described);
     let routes = routes.merge(of_staff).merge(crate::pages::router(&config.pages));
     capabilities::log_disabled(Service::Query, &config);
-    let serving = parts::serve(&config, listener, routes, openapi, surroundings, shutdown);
+    let serving = listener::serve(&config, listener, routes, openapi, surroundings, shutdown);
     let checking = async {
         let checked = stop.run_until_cancelled(checking).await.unwrap_or(Ok(()));
         if checked.is_err() {

@@ -10,13 +10,16 @@ use std::time::Duration;
 
 use secrecy::{ExposeSecret, SecretString};
 use tracing::{info, warn};
+use usher_backup::inventory::{DRAW_KEY, LOG, OPERATOR_HASH, PASS_KEY, RECEIPT_KEY};
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
+use usher_config::Config;
 use usher_events::event::{KeysChanged, Signs};
 use usher_events::ids::Hash;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys};
 use usher_http::key_ring;
 use usher_http::server::{Gate, Readiness};
+use usher_keys::{KeyStore, Registrar, Writing};
 use usher_log::Log;
 use usher_log::embedded::{EmbeddedLog, OpenError};
 use usher_projector::booking::SeatNames;
@@ -29,21 +32,17 @@ use usher_projector::projection::{Announcer, Projections};
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 use usher_query::{QueryState, Readers};
+use usher_runtime::listener::Surroundings;
+use usher_runtime::shutdown::Shutdown;
+use usher_runtime::{RoleError, failed, key_rings, listener, metrics};
+use usher_text::text_file;
 
 use super::capabilities::{self, Service};
 use super::health::{self, Ownerless};
-use super::parts::{self, Surroundings};
 use super::staff::Staff;
 use super::webhooks::Webhooks;
-use super::{RoleError, metrics, subjects};
-use crate::config::Config;
-use crate::inventory::{DRAW_KEY, LOG, OPERATOR_HASH, PASS_KEY, RECEIPT_KEY};
-use crate::keys::{KeyStore, Registrar, Writing};
-use crate::logging;
-use crate::logs::failed;
-use crate::sample;
-use crate::shutdown::Shutdown;
-use crate::text_file;
+use super::{parts, subjects};
+use crate::{logging, sample};
 
 /// How often to look whether all is read.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
@@ -54,8 +53,8 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let partitions = config.log.partitions;
     let dir = config.data.dir.clone();
     // What is wrong in the settings is said before anything is touched.
-    parts::keys(&config, Vec::new())?;
-    let listener = parts::listen(&config, 8080).await?;
+    key_rings::keys(&config, Vec::new())?;
+    let listener = listener::listen(&config, 8080).await?;
     let metrics = metrics::start()?;
     logging::follow(&config.trace, "serve")?;
     let file = open(&dir, partitions)?;
@@ -64,12 +63,12 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     // Openings that were scheduled with the made key need it for their draw.
     let made =
         (config.draw.keys.is_empty() || dir.join(DRAW_KEY).exists()).then(|| kept_secret(&dir, DRAW_KEY));
-    let draw_keys = parts::draw_keys(&config, made.transpose()?)?;
+    let draw_keys = key_rings::draw_keys(&config, made.transpose()?)?;
     let made = generated_key(&dir, PASS_KEY, Signs::Passes, config.pass.keys.is_empty()).await?;
     let generated_pass_key = made.as_ref().map(key_ring::public_key_of).transpose().map_err(failed)?;
-    let passes = parts::passes(&config, made)?;
+    let passes = key_rings::passes(&config, made)?;
     let made = generated_key(&dir, RECEIPT_KEY, Signs::Receipts, config.receipt.keys.is_empty()).await?;
-    let receipts = Some(parts::receipts(&config, made)?);
+    let receipts = Some(key_rings::receipts(&config, made)?);
     let subject_keys = subjects::in_directory(&dir);
     let claims = subjects::claims(&config, &subject_keys).await?;
     let keys = keys(&config, &dir)?;
@@ -133,7 +132,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     openapi.merge(described);
     let routes = commands.merge(queries).merge(of_staff).merge(crate::pages::router(&config.pages));
     capabilities::log_disabled(Service::Serve, &config);
-    let serving = parts::serve(&config, listener, routes, openapi, surroundings, shutdown);
+    let serving = listener::serve(&config, listener, routes, openapi, surroundings, shutdown);
     let minding = async {
         let look = || {
             let ownerless = Ownerless::of(&writers.writers(), partitions);
@@ -264,7 +263,7 @@ async fn generated_key(
 /// The configured keys; with no operator's among them, the one made at the
 /// first start, of which only the hash is kept.
 fn keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
-    let configured = parts::keys(config, Vec::new())?;
+    let configured = key_rings::keys(config, Vec::new())?;
     if configured.has_operator() {
         return Ok(configured);
     }
@@ -277,10 +276,10 @@ fn keys(config: &Config, dir: &Path) -> Result<Keys, RoleError> {
         let (key, made) = auth::mint_key("operator", KeyKind::Operator);
         text_file::replace(dir, OPERATOR_HASH, &made.sha256.to_string())?;
         let key = key.expose_secret();
-        crate::cli::say(&format!("operator key (shown this once, only its hash is kept): {key}\n"));
+        usher_text::terminal::say(&format!("operator key (shown this once, only its hash is kept): {key}\n"));
         made.sha256
     };
     let (scopes, prefixes) = (Vec::new(), Vec::new());
     let made = KeyConfig { name: "operator".to_owned(), kind: KeyKind::Operator, sha256, scopes, prefixes };
-    parts::keys(config, vec![made])
+    key_rings::keys(config, vec![made])
 }

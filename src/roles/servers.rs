@@ -1,106 +1,27 @@
-//! The servers that the distributed roles need.
+//! Waits for the servers that the distributed roles need, and watches their health.
 
-mod brokers;
 mod modes;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
-use secrecy::{ExposeSecret, SecretString};
 use tokio_util::sync::CancellationToken;
 use tracing::{debug, info, warn};
 use usher_command::writer::{self, StartError};
 use usher_http::server::Readiness;
 use usher_log::kafka::{AdminFault, KafkaConfig, TopicClient, TopicFacts};
 use usher_log::{Log, ReadError};
-use usher_projector::checkpoints;
-use usher_projector::queue::redis::{self, RedisQueues};
 use usher_projector::store::Store;
-use usher_reach::database::{self, Database};
-use usher_reach::renewed::Renewed;
-use usher_reach::trust;
+use usher_runtime::RoleError;
 
-use crate::config::{Config, ConfigError};
-use crate::roles::{RoleError, topic};
-
-pub(crate) use self::brokers::kafka;
 pub(crate) use self::modes::{refuse_shared_sessions, watch_pooler, watch_redis};
+use crate::roles::topic;
 
 /// How often to look whether a server is there.
 const LOOK_EVERY: Duration = Duration::from_secs(1);
 /// How long a look may take: who says nothing is not there.
 const SEEN_WITHIN: Duration = Duration::from_secs(10);
-
-/// What `make` makes of the settings, now and whenever a secret in them is renewed.
-fn renewed<T: Send + Sync + 'static>(
-    config: &Config,
-    make: impl Fn(&Config) -> Result<T, RoleError> + Send + 'static,
-) -> Result<Renewed<T>, RoleError> {
-    let value = Renewed::new(make(config)?, config.renewal.renewals());
-    let renewing = value.clone();
-    config.renewal.follow(make, move |value| renewing.replace(value));
-    Ok(value)
-}
-
-/// How Redis is reached.
-pub(crate) fn redis_client(config: &Config) -> Result<Renewed<::redis::Client>, RoleError> {
-    renewed(config, |config| {
-        let redis = &config.redis;
-        if redis.url.expose_secret().is_empty() {
-            return Err(ConfigError::Missing("redis.url", "REDIS__URL").into());
-        }
-        let identity = identity("redis", &redis.certificate_file, &redis.key_file)?;
-        let login = redis::Login {
-            username: redis.username.expose_secret(),
-            password: redis.password.expose_secret(),
-            identity: identity.as_ref().map(|(certificate, key)| (&**certificate, key.expose_secret())),
-        };
-        redis::client_with(redis.url.expose_secret(), &login)
-            .map_err(|error| RoleError::Setting(format!("redis.url: {error}")))
-    })
-}
-
-/// Our own certificate and its key, if there is one.
-pub(crate) fn identity(
-    section: &str,
-    certificate: &str,
-    key: &SecretString,
-) -> Result<Option<(String, SecretString)>, RoleError> {
-    let read = |name: &str, place: &str| {
-        let wrong = |error| RoleError::Setting(format!("{section}.{name}: {error}"));
-        trust::read_pem(place).map_err(wrong)
-    };
-    match (certificate, key.expose_secret()) {
-        ("", "") => Ok(None),
-        ("", _) | (_, "") => Err(RoleError::Setting(format!(
-            "{section}.certificate_file and {section}.key_file are needed together"
-        ))),
-        (certificate, key) => {
-            Ok(Some((read("certificate_file", certificate)?, read("key_file", key)?.into())))
-        }
-    }
-}
-
-/// The queue views in Redis.
-pub(crate) fn queues(config: &Config) -> Result<RedisQueues, RoleError> {
-    RedisQueues::new(redis_client(config)?, &config.redis.prefix)
-        .map_err(|error| RoleError::Setting(format!("redis.url: {error}")))
-}
-
-/// The database.
-pub(crate) fn postgres(config: &Config) -> Result<Database, RoleError> {
-    let server = renewed(config, |config| {
-        let postgres = &config.postgres;
-        if postgres.url.expose_secret().is_empty() {
-            return Err(ConfigError::Missing("postgres.url", "POSTGRES__URL").into());
-        }
-        let (username, password) = (postgres.username.expose_secret(), postgres.password.expose_secret());
-        database::options(postgres.url.expose_secret(), username, password)
-            .map_err(|error| RoleError::Setting(format!("postgres.url: {error}")))
-    })?;
-    Ok(checkpoints::database(server, config.postgres.max_connections))
-}
 
 /// Waits until the topic is there and fit for the log. None: told to stop.
 ///

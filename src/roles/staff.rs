@@ -15,18 +15,20 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use tokio_util::sync::CancellationToken;
 use usher_command::http::JoinRates;
+use usher_config::Config;
 use usher_http::auth::Keys;
 use usher_http::body::Json;
 use usher_http::description::{self, Common};
 use usher_http::problem::Problem;
+use usher_keys::{KeyStore, Registrar};
 use usher_projector::webhooks::Outbox;
+#[cfg(feature = "servers")]
 use usher_reach::database::Database;
+use usher_runtime::RoleError;
+use usher_runtime::listener::Surroundings;
 use utoipa::openapi::OpenApi;
 
-use super::parts::Surroundings;
-use super::{RoleError, webhooks};
-use crate::config::Config;
-use crate::keys::{KeyStore, Registrar};
+use super::webhooks;
 
 const COMMON: Common = Common {
     any: &[("400", "Problem `malformed`")],
@@ -49,6 +51,7 @@ pub(super) struct Staff {
 
 impl Staff {
     /// Of a role that is a process of its own.
+    #[cfg(feature = "servers")]
     pub(super) fn over(
         database: Option<Database>,
         role: &'static str,

@@ -6,22 +6,18 @@ use std::sync::Arc;
 use secrecy::ExposeSecret;
 use tokio_util::sync::CancellationToken;
 use tracing::info;
-use usher_command::claims::{Claims, KeyFiles, PostgresKeys, StoreFault, SubjectKeyStore};
+use usher_command::claims::{Claims, KeyFiles, StoreFault, SubjectKeyStore};
 use usher_command::writer::Writers;
+use usher_config::Config;
 use usher_events::ids::OpeningId;
+use usher_runtime::{RoleError, connect};
+use usher_text::terminal;
 
-use super::{RoleError, servers};
-use crate::cli::{self, SubjectsAct};
-use crate::config::Config;
+use crate::cli::SubjectsAct;
 
 /// The store of a data directory.
 pub(crate) fn in_directory(dir: &Path) -> Arc<dyn SubjectKeyStore> {
     Arc::new(KeyFiles::new(dir.join("subjects")))
-}
-
-/// The store of a deployment.
-pub(crate) fn in_database(config: &Config) -> Result<Arc<dyn SubjectKeyStore>, RoleError> {
-    Ok(Arc::new(PostgresKeys::new(servers::postgres(config)?)))
 }
 
 /// What claims are checked with, as configured.
@@ -47,12 +43,12 @@ pub(crate) fn watch(
 /// Does what the operator asks for.
 pub(crate) async fn act(config: Config, act: SubjectsAct) -> Result<(), RoleError> {
     let has_database = !config.postgres.url.expose_secret().is_empty();
-    let store = if has_database { in_database(&config)? } else { in_directory(&config.data.dir) };
+    let store = if has_database { connect::subject_keys(&config)? } else { in_directory(&config.data.dir) };
     let failed = |fault: StoreFault| RoleError::Other(fault.to_string());
     match act {
         SubjectsAct::List => {
             for opening in store.openings().await.map_err(failed)? {
-                cli::say(&format!("{opening}\n"));
+                terminal::say(&format!("{opening}\n"));
             }
         }
         SubjectsAct::Destroy { opening } => {
@@ -60,7 +56,7 @@ pub(crate) async fn act(config: Config, act: SubjectsAct) -> Result<(), RoleErro
             if !store.destroy(&opening).await.map_err(failed)? {
                 return Err(RoleError::Other(format!("the opening `{opening}` has no subject key")));
             }
-            crate::keys::record_destroyed(&config, opening.clone()).await?;
+            super::signing_keys::record_destroyed(&config, opening.clone()).await?;
             info!(%opening, "destroyed the subject key; running instances drop it within a minute");
         }
     }

@@ -11,6 +11,7 @@ use serde::Serialize;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tracing::{info, warn};
+use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::auth::Keys;
@@ -19,15 +20,13 @@ use usher_http::problem::Problem;
 use usher_projector::booking::SeatNames;
 use usher_projector::store::Store;
 use usher_projector::webhooks::{
-    self, Courier, EmbeddedOutbox, Kind, LineState, Manner, Message, Outbox, OutboxError, PostgresOutbox,
-    Receiver,
+    self, Courier, EmbeddedOutbox, Kind, LineState, Manner, Message, Outbox, OutboxError, Receiver,
 };
-use usher_reach::database::Database;
+use usher_runtime::RoleError;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
-
-use super::{RoleError, servers};
-use crate::config::Config;
+#[cfg(feature = "servers")]
+use {usher_projector::webhooks::PostgresOutbox, usher_reach::database::Database, usher_runtime::connect};
 
 /// How long to wait before an outbox that is away is asked again.
 const LOOK_AGAIN: Duration = Duration::from_secs(1);
@@ -70,9 +69,10 @@ fn manner(config: &Config) -> Manner {
 
 impl Webhooks {
     /// Over the database.
+    #[cfg(feature = "servers")]
     pub(crate) fn in_database(config: &Config) -> Result<Option<Self>, RoleError> {
         let Some(receivers) = receivers(config)? else { return Ok(None) };
-        let outbox = Arc::new(PostgresOutbox::new(servers::postgres(config)?, Arc::clone(&receivers)));
+        let outbox = Arc::new(PostgresOutbox::new(connect::postgres(config)?, Arc::clone(&receivers)));
         Ok(Some(Self { outbox, receivers, manner: manner(config) }))
     }
 
@@ -131,6 +131,7 @@ impl Webhooks {
 }
 
 /// The outbox for a role that sends nothing, and need not know the receivers.
+#[cfg(feature = "servers")]
 pub(super) fn outbox_in(database: Database, config: &Config) -> Result<Arc<dyn Outbox>, RoleError> {
     Ok(Arc::new(PostgresOutbox::new(database, receivers(config)?.unwrap_or_default())))
 }

@@ -1,15 +1,14 @@
 //! The documented backup and recovery procedures, extracted from the Markdown and executed.
 
 mod bad_record;
-#[path = "../../src/inventory.rs"]
-#[allow(dead_code, reason = "only the names are compared")]
-mod inventory;
 mod keys;
 mod refusals;
 mod site;
 
 use std::collections::BTreeSet;
 use std::fs;
+
+use usher_backup::inventory;
 
 use self::site::{Site, blocks};
 use crate::released::{check_serve, released, unpack, unpack_serve};
@@ -40,7 +39,7 @@ async fn every_table_is_backed_up_or_a_known_cache() {
     assert_eq!(
         tables.lines().collect::<BTreeSet<_>>(),
         known,
-        "add a new table to src/inventory.rs or CACHE_TABLES"
+        "add a new table to crates/backup/src/inventory.rs or CACHE_TABLES"
     );
 }
 
@@ -54,7 +53,10 @@ async fn every_file_is_backed_up_or_a_known_cache() {
     site.run("export USHER_LOG__PARTITIONS=4");
     site.serve().await.stop().await;
     for name in site.run("ls -A data").lines() {
-        assert!(inventory::files().any(|known| known == name), "add {name} to src/inventory.rs");
+        assert!(
+            inventory::files().any(|known| known == name),
+            "add {name} to crates/backup/src/inventory.rs"
+        );
     }
     site.run("usher log copy --from data --to all.usher; usher log copy --from all.usher --to restored");
     for item in inventory::STATE {

@@ -9,7 +9,7 @@ use sqlx::pool::PoolConnection;
 use sqlx::postgres::{
     PgConnectOptions, PgPool, PgPoolOptions, PgQueryResult, PgRow, PgStatement, PgTypeInfo,
 };
-use sqlx::{Acquire, Describe, Either, Error, Execute, Executor, Postgres, SqlStr, Transaction};
+use sqlx::{Acquire, Either, Error, Execute, Executor, Postgres, SqlStr, Transaction};
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
@@ -186,15 +186,6 @@ impl<'p> Executor<'p> for &'_ Database {
     {
         let database = self.clone();
         Box::pin(async move { database.acquire().await?.prepare_with(sql, parameters).await })
-    }
-
-    #[doc(hidden)]
-    fn describe<'e>(self, sql: SqlStr) -> BoxFuture<'e, Result<Describe<Postgres>, Error>>
-    where
-        'p: 'e,
-    {
-        let database = self.clone();
-        Box::pin(async move { database.acquire().await?.describe(sql).await })
     }
 }
 

@@ -12,6 +12,7 @@ use secrecy::ExposeSecret;
 use sha2::{Digest, Sha256};
 use tokio_util::sync::{CancellationToken, DropGuard};
 use tracing::{info, warn};
+use usher_config::Config;
 use usher_events::formats;
 use usher_log::kafka::{Assignment, KafkaConfig, WorkGroup};
 use usher_log::{Log, Partition};
@@ -19,7 +20,6 @@ use usher_projector::progress;
 use usher_projector::projection::Projections;
 use usher_projector::store::Store;
 
-use crate::config::Config;
 use crate::roles::health;
 
 /// Without an assignment for this long, an instance joins again with a new client,

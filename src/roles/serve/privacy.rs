@@ -29,7 +29,7 @@ fn close(dir: &Path) -> io::Result<()> {
     let mut is_ours = true;
     for entry in fs::read_dir(dir)? {
         let entry = entry?;
-        if crate::inventory::files().any(|name| entry.file_name() == name) {
+        if usher_backup::inventory::files().any(|name| entry.file_name() == name) {
             close_one(&entry.path())?;
         } else {
             is_ours = false;

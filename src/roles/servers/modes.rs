@@ -9,8 +9,7 @@ use usher_http::server::Readiness;
 use usher_projector::checkpoints::shares_sessions;
 use usher_projector::queue::redis::RedisQueues;
 use usher_reach::database::Database;
-
-use crate::roles::RoleError;
+use usher_runtime::RoleError;
 
 /// How often the servers are asked.
 const ASK_EVERY: Duration = Duration::from_secs(10);

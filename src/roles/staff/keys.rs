@@ -14,11 +14,11 @@ use usher_events::ids::OpeningId;
 use usher_http::auth::{self, KeyConfig, KeyKind, Keys, Right};
 use usher_http::body::{Path, Query, SMALL};
 use usher_http::problem::Problem;
+use usher_keys::{Act, Register, Registrar};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::{Nothing, body_of};
-use crate::keys::{Act, Register, Registrar};
 
 const MOST_PREFIXES: usize = 20;
 const MAX_ACTIVE: usize = 500;

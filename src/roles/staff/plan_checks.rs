@@ -12,12 +12,12 @@ use tokio::sync::Mutex;
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE, Query};
 use usher_http::problem::Problem;
+use usher_import::files::Understood;
+use usher_import::prices::{Decimal, Hints};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::{Nothing, body_of};
-use crate::plan::files::Understood;
-use crate::plan::prices::{Decimal, Hints};
 
 #[derive(Clone)]
 struct Checks {

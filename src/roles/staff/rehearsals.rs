@@ -26,11 +26,11 @@ use tracing::{debug, info};
 use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE, Query};
 use usher_http::problem::Problem;
+use usher_rehearsal::draft::Draft;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::{Nothing, body_of};
-use crate::rehearse::draft::Draft;
 
 const MOST_VISITORS: u32 = 5_000;
 const MOST_SEATS: u32 = 100_000;

@@ -16,13 +16,13 @@ use usher_http::auth::Keys;
 use usher_http::body::Query;
 use usher_http::problem::Problem;
 use usher_http::server::Readiness;
-use usher_reach::database::Database;
+use usher_keys::KeyStore;
+use usher_runtime::listener::Surroundings;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use uuid::Uuid;
 
-use super::{Nothing, Staff, Surroundings};
-use crate::keys::KeyStore;
+use super::{Nothing, Staff};
 
 const COUNT_EVERY: Duration = Duration::from_secs(2);
 /// Half a minute of them.
@@ -129,7 +129,7 @@ struct Vitals {
     role: &'static str,
     keys: Keys,
     readiness: Readiness,
-    database: Option<Database>,
+    store: KeyStore,
     traffic: Mutex<Traffic>,
 }
 
@@ -139,11 +139,7 @@ pub(super) fn routes(staff: &Staff, around: &Surroundings, stop: &CancellationTo
         role: staff.role,
         keys: staff.registrar.keys.clone(),
         readiness: around.readiness.clone(),
-        database: if let KeyStore::Database(database) = &staff.registrar.store {
-            Some(database.clone())
-        } else {
-            None
-        },
+        store: staff.registrar.store.clone(),
         traffic: Mutex::default(),
     });
     let (kept, metrics, rates) = (Arc::clone(&state), around.metrics.clone(), staff.join_rates.clone());
@@ -164,10 +160,9 @@ pub(super) fn routes(staff: &Staff, around: &Surroundings, stop: &CancellationTo
 }
 
 /// A slow answer is no wrong clock: only a time outside of question and answer is.
-async fn clock_off_ms(database: Option<&Database>) -> Option<i64> {
+async fn clock_off_ms(store: &KeyStore) -> Option<i64> {
     let asked = Timestamp::now().0;
-    let asking = sqlx::query_scalar("SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint");
-    let theirs: i64 = tokio::time::timeout(TIME_WITHIN, asking.fetch_one(database?)).await.ok()?.ok()?;
+    let theirs = tokio::time::timeout(TIME_WITHIN, store.clock_ms()).await.ok()??;
     Some((asked - theirs).max(theirs - Timestamp::now().0).max(0))
 }
 
@@ -183,7 +178,7 @@ async fn vitals(
     headers: HeaderMap,
 ) -> Result<Json<VitalsDocument>, Problem> {
     state.keys.caller(&headers)?.reading_operator(None)?;
-    let clock_off_ms = clock_off_ms(state.database.as_ref()).await;
+    let clock_off_ms = clock_off_ms(&state.store).await;
     Ok(Json(VitalsDocument {
         instance: state.instance,
         role: state.role,

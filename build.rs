@@ -1,0 +1,11 @@
+//! Cargo tracks the embedded files of `web/`, but would not notice a new one.
+
+fn main() -> std::io::Result<()> {
+    for entry in std::fs::read_dir("web")? {
+        let path = entry?.path();
+        if !path.ends_with("tests") {
+            println!("cargo::rerun-if-changed={}", path.display());
+        }
+    }
+    Ok(())
+}

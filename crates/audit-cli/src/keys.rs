@@ -1,0 +1,59 @@
+//! `usher audit keys`: who created, revoked or removed which key, and when.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use clap::Args;
+use usher_backup::logs;
+use usher_config::Config;
+use usher_events::event::{KeyAction, KeyChange, KeysChanged, Signs};
+use usher_text::terminal;
+
+use super::{Failure, Source, reading};
+
+#[derive(Debug, Args)]
+pub struct Options {
+    #[command(flatten)]
+    source: Source,
+    /// Also write the changes as JSON; `-` for standard output instead of text.
+    #[arg(long, value_name = "FILE")]
+    json: Option<PathBuf>,
+}
+
+pub(super) async fn run(config: &Config, Options { source, json }: Options) -> Result<ExitCode, Failure> {
+    let position = source.as_of.as_ref().map_or(u64::MAX, |as_of| as_of.position(KeysChanged::PARTITION));
+    let register = logs::logged_keys(config, &reading::place_of(config, &source), position)
+        .await
+        .map_err(Failure::log)?;
+    let mut changes: Vec<_> = register.changes().collect();
+    // An earlier release drops the name when it rewrites a revocation. The named one sorts last.
+    let mut revoked = BTreeSet::new();
+    changes.reverse();
+    changes.retain(
+        |change| !matches!(change.action, KeyAction::Revoked { sha256, .. } if !revoked.insert(sha256)),
+    );
+    changes.sort_by_key(|change| change.at);
+    if super::write_json(&changes, json.as_deref())? {
+        return Ok(ExitCode::SUCCESS);
+    }
+    let text: String = changes.iter().map(line).collect();
+    Ok(terminal::say(if text.is_empty() { "the log records no key changes\n" } else { &text }))
+}
+
+fn line(KeyChange { at, by, action }: &KeyChange) -> String {
+    let what = match action {
+        KeyAction::Created { name, role, .. } => format!("created the {role} key `{name}`"),
+        KeyAction::Revoked { name, sha256 } if name.is_empty() => {
+            format!("revoked the key with SHA-256 {sha256}")
+        }
+        KeyAction::Revoked { name, .. } => format!("revoked the key `{name}`"),
+        KeyAction::Published { signs: Signs::Passes, id, .. } => format!("published the pass key `{id}`"),
+        KeyAction::Published { signs: Signs::Receipts, id, .. } => {
+            format!("published the receipt key `{id}`")
+        }
+        KeyAction::Destroyed { opening } => format!("destroyed the subject key of `{opening}`"),
+        KeyAction::Removed { id, .. } => format!("removed the signing key `{id}`"),
+    };
+    format!("{}  {by} {what}\n", at.to_rfc3339())
+}

@@ -1,0 +1,210 @@
+//! A log, read once from its beginning, with who waits told how far it is.
+
+use std::collections::BTreeMap;
+use std::io::IsTerminal;
+
+use indicatif::{ProgressBar, ProgressStyle};
+use usher_audit::history::History;
+use usher_audit::judge::{Judge, Seen};
+use usher_audit::told::Head;
+use usher_backup::logs::{Origin, Place, Reading};
+use usher_config::Config;
+use usher_events::ids::OpeningId;
+use usher_http::as_of::AsOf;
+use usher_log::Partition;
+use usher_log::partition::partition_of;
+use usher_log::record::Offset;
+
+use super::{Failure, OfOpening, Source};
+
+/// After so many records whoever waits is told.
+const TELL_EVERY: u64 = 4_096;
+
+/// What was read.
+pub(super) struct Read {
+    pub(super) judge: Judge,
+    /// Where it was read.
+    pub(super) place: String,
+    /// Up to where, for each partition.
+    pub(super) positions: Vec<(Partition, Offset)>,
+    /// Whether the file ends within a record.
+    pub(super) is_cut: bool,
+}
+
+pub(super) fn place_of(config: &Config, source: &Source) -> Place {
+    match &source.log {
+        Some(place) => place.clone(),
+        None if !config.kafka.brokers.is_empty() => Place::Kafka(None),
+        None => Place::Directory(config.data.dir.clone()),
+    }
+}
+
+/// A log that is read, with who judges it.
+pub(super) struct Opened {
+    pub(super) judge: Judge,
+    pub(super) place: String,
+    pub(super) positions: Vec<(Partition, Offset)>,
+    reading: Reading,
+}
+
+impl Opened {
+    /// The whole log, or the partition of one opening.
+    pub(super) fn new(config: &Config, source: &Source, only: Option<&OpeningId>) -> Result<Self, Failure> {
+        let place = place_of(config, source);
+        let origin = Origin::of(config, &place).map_err(Failure::log)?;
+        let partitions = origin.partitions(config).map_err(Failure::log)?;
+        let is_meant =
+            |partition: &Partition| only.is_none_or(|only| partition_of(only, partitions) == *partition);
+        let positions: Vec<_> = (0..partitions).filter(is_meant).map(|partition| (partition, 0)).collect();
+        let mut reading = Reading::of(&origin, positions.clone()).map_err(Failure::log)?;
+        let pass_over = config.writer.pass_over.iter().map(|place| (place.partition, place.offset)).collect();
+        let mut judge = Judge::new(only.cloned(), pass_over);
+        judge.has_gaps = reading.source().has_gaps();
+        Ok(Self { judge, place: place.to_string(), positions, reading })
+    }
+
+    /// Judges the next records, up to `as_of`; false when there are no more now.
+    pub(super) async fn more(
+        &mut self,
+        as_of: Option<&AsOf>,
+        each: &mut impl FnMut(&Seen<'_>),
+    ) -> Result<bool, Failure> {
+        let Some(appended) = self.reading.source().more().await.map_err(Failure::log)? else {
+            return Ok(false);
+        };
+        let partition = appended.partition;
+        let meant = self.positions.iter_mut().find(|(meant, _)| *meant == partition);
+        let Some((_, position)) = meant else { return Ok(true) };
+        let until = as_of.map_or(Offset::MAX, |as_of| as_of.position(partition));
+        for stored in appended.records.iter().filter(|stored| stored.offset < until) {
+            *position = stored.offset + 1;
+            each(&self.judge.see(partition, stored).map_err(Failure::log)?);
+        }
+        Ok(true)
+    }
+
+    /// Whether everything before `position` was read.
+    pub(super) fn has(&self, partition: Partition, position: Offset) -> bool {
+        self.positions.iter().any(|(of, end)| *of == partition && reaches(*end, position))
+    }
+
+    /// What was read, when no more is wanted.
+    pub(super) fn ended(self) -> Result<Read, Failure> {
+        let Self { judge, place, positions, mut reading } = self;
+        let is_cut = match &mut reading {
+            Reading::File(source) => source.is_cut().map_err(Failure::log)?,
+            Reading::Log(_) => false,
+        };
+        Ok(Read { judge, place, positions, is_cut })
+    }
+
+    /// Whether the log may be there again after a fault: Kafka, and no file.
+    pub(super) fn may_come_back(&self) -> bool {
+        matches!(self.reading, Reading::Log(_))
+    }
+
+    /// How much was read, of how much.
+    pub(super) fn so_far(&mut self) -> (u64, u64) {
+        self.reading.source().so_far()
+    }
+}
+
+/// Reads and judges the log, or what it has of one opening.
+pub(super) async fn read(
+    config: &Config,
+    source: &Source,
+    only: Option<&OpeningId>,
+    each: impl FnMut(&Seen<'_>),
+) -> Result<Read, Failure> {
+    read_with(config, source, only, [], each).await
+}
+
+/// The same of a log that somebody was told of before.
+pub(super) async fn read_with(
+    config: &Config,
+    source: &Source,
+    only: Option<&OpeningId>,
+    told: impl IntoIterator<Item = Head>,
+    mut each: impl FnMut(&Seen<'_>),
+) -> Result<Read, Failure> {
+    let mut opened = Opened::new(config, source, only)?;
+    told.into_iter().for_each(|head| opened.judge.told(head));
+    let (waiting, mut told) = (Waiting::new(), 0);
+    while opened.more(source.as_of.as_ref(), &mut each).await? {
+        if opened.judge.records > told + TELL_EVERY {
+            told = opened.judge.records;
+            waiting.tell(opened.so_far());
+        }
+    }
+    waiting.end();
+    if let Some(as_of) = &source.as_of {
+        let ends = &opened.positions;
+        let behind = ends.iter().find(|(partition, end)| !reaches(*end, as_of.position(*partition)));
+        if let Some((partition, end)) = behind {
+            return Err(Failure::Log(format!("the log ends at {partition}.{end}, before --as-of {as_of}")));
+        }
+    }
+    opened.ended()
+}
+
+/// A position may be behind the last record, where Kafka made one of its own.
+fn reaches(end: Offset, position: Offset) -> bool {
+    end + 1 >= position
+}
+
+/// Notes what a record says.
+pub(super) fn note(history: &mut History, seen: &Seen<'_>) {
+    match seen {
+        Seen::Counted(counted) => history.see(counted),
+        Seen::Takeover => history.taken_over(),
+        Seen::Void | Seen::Nothing => {}
+    }
+}
+
+/// Notes what a record says in the history of its opening.
+pub(super) fn note_each(histories: &mut BTreeMap<OpeningId, History>, seen: &Seen<'_>) {
+    match seen {
+        Seen::Counted(counted) => {
+            if let Some(history) = histories.get_mut(counted.opening) {
+                history.see(counted);
+            }
+        }
+        Seen::Takeover => histories.values_mut().for_each(History::taken_over),
+        Seen::Void | Seen::Nothing => {}
+    }
+}
+
+/// What happened in one opening.
+pub(super) async fn history(config: &Config, of: &OfOpening) -> Result<(History, Read), Failure> {
+    let mut history = History::default();
+    let read = read(config, &of.source, Some(&of.opening), |seen| note(&mut history, seen)).await?;
+    if history.records == 0 {
+        return Err(Failure::Asked(format!("{} has nothing of an opening `{}`", read.place, of.opening)));
+    }
+    Ok((history, read))
+}
+
+/// A bar for who waits at a terminal.
+struct Waiting(Option<ProgressBar>);
+
+impl Waiting {
+    fn new() -> Self {
+        Self(std::io::stderr().is_terminal().then(|| {
+            let style = ProgressStyle::with_template("{elapsed_precise} {wide_bar} {percent} % {eta}");
+            ProgressBar::new(0).with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
+        }))
+    }
+
+    fn tell(&self, (read, all): (u64, u64)) {
+        if let Some(bar) = &self.0 {
+            bar.set_length(all);
+            bar.set_position(read);
+        }
+    }
+
+    fn end(&self) {
+        if let Some(bar) = &self.0 {
+            bar.finish_and_clear();
+        }
+    }
+}

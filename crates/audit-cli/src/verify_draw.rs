@@ -1,0 +1,183 @@
+//! `usher verify-draw`: reads what was published of a draw, and has it checked.
+
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::time::Duration;
+
+use clap::Args;
+use serde::de::DeserializeOwned;
+use usher_audit::draw::{self, Check, Draw, Proof, Published};
+use usher_reach::fetch::Fetcher;
+use usher_text::{terminal, text_file};
+
+/// The largest cohort that is read: four million tickets of 32 bytes.
+const MOST_BYTES: usize = 128 * 1024 * 1024;
+/// What was published, or kept, cannot be read.
+const UNREADABLE: u8 = 2;
+/// How long one document may take.
+const WITHIN: Duration = Duration::from_secs(120);
+
+/// Source of the published draw data: a URL or files.
+#[derive(Debug, Args)]
+pub struct VerifyDraw {
+    /// URL of the opening, e.g. `https://tickets.example/v1/openings/concert`
+    #[arg(value_name = "URL", required_unless_present_all = ["draw", "cohort"])]
+    opening: Option<String>,
+    /// Also fetch this ticket's proofs from the URL and verify them.
+    #[arg(long = "ticket", value_name = "TICKET", requires = "opening")]
+    tickets: Vec<String>,
+    /// File with the published draw, instead of `URL/draw`.
+    #[arg(long, value_name = "FILE")]
+    draw: Option<PathBuf>,
+    /// File with the published cohort, instead of `URL/draw/cohort`.
+    #[arg(long, value_name = "FILE")]
+    cohort: Option<PathBuf>,
+    /// Copy of the draw saved earlier, e.g. while the lobby was open. Its values must still match. Without such a
+    /// copy, a draw that was replaced entirely passes verification.
+    #[arg(long, value_name = "FILE")]
+    saved: Vec<PathBuf>,
+    /// File with a ticket's published proofs.
+    #[arg(long = "proof", value_name = "FILE")]
+    proofs: Vec<PathBuf>,
+}
+
+impl VerifyDraw {
+    /// Makes every check and prints what it found, one a line. Ends with 1 when one
+    /// fails, and with 2 when there is something that cannot be read.
+    pub fn run(&self) -> ExitCode {
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+        let read = match runtime {
+            Ok(runtime) => runtime.block_on(self.read()),
+            Err(error) => Err(error.to_string()),
+        };
+        match read {
+            Ok(Read { draw: published, cohort, proofs, saved }) => {
+                let mut checks = draw::all(&Published { draw: &published, cohort: &cohort, proofs: &proofs });
+                for (file, saved) in self.saved.iter().zip(&saved) {
+                    checks.push(draw::kept(&file.display().to_string(), saved, &published));
+                }
+                report(&published, &checks)
+            }
+            Err(reason) => {
+                terminal::fail(&reason);
+                UNREADABLE.into()
+            }
+        }
+    }
+
+    async fn read(&self) -> Result<Read, String> {
+        let fetcher = Fetcher::new().map_err(|error| error.to_string())?;
+        let draw = self.document(&fetcher, self.draw.as_deref(), "draw").await?;
+        let cohort = self.document(&fetcher, self.cohort.as_deref(), "draw/cohort").await?;
+        let mut proofs = Vec::new();
+        for file in &self.proofs {
+            proofs.push(parsed(self.document(&fetcher, Some(file), "").await?, "the proof")?);
+        }
+        for ticket in &self.tickets {
+            let proof = self.document(&fetcher, None, &format!("tickets/{ticket}/proof")).await?;
+            proofs.push(parsed(proof, "the proof")?);
+        }
+        let mut saved = Vec::new();
+        for file in &self.saved {
+            let kept = self.document(&fetcher, Some(file), "").await?;
+            saved.push(parsed(kept, &format!("{}: the draw that was kept", file.display()))?);
+        }
+        Ok(Read { draw: parsed(draw, "the draw")?, cohort, proofs, saved })
+    }
+
+    /// A document from its file, or from the opening's address.
+    async fn document(&self, fetcher: &Fetcher, file: Option<&Path>, path: &str) -> Result<Vec<u8>, String> {
+        if let Some(file) = file {
+            return std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()));
+        }
+        let opening = self.opening.as_deref().unwrap_or_default().trim_end_matches('/');
+        let url = format!("{opening}/{path}");
+        let read = fetcher.get(&url, MOST_BYTES, WITHIN).await;
+        read.map(|bytes| bytes.to_vec()).map_err(|error| format!("{url}: {error}"))
+    }
+}
+
+/// What was published, and what was kept of it earlier.
+struct Read {
+    draw: Draw,
+    cohort: Vec<u8>,
+    proofs: Vec<Proof>,
+    saved: Vec<Draw>,
+}
+
+fn parsed<T: DeserializeOwned>(document: Vec<u8>, what: &str) -> Result<T, String> {
+    let text = text_file::decode(document).map_err(|error| format!("{what}: {error}"))?;
+    serde_json::from_str(&text).map_err(|error| format!("{what} is unreadable: {error}"))
+}
+
+fn report(draw: &Draw, checks: &[Check]) -> ExitCode {
+    let mut text = String::new();
+    for Check { what, fault } in checks {
+        text += &match fault {
+            None => format!("ok    {what}\n"),
+            Some(fault) => format!("FAIL  {what}: {fault}\n"),
+        };
+    }
+    if !draw.names_beacon() {
+        text += "note  no beacon was named: this is no proof against whoever has the draw key\n";
+    }
+    let failed = checks.iter().filter(|check| check.fault.is_some()).count();
+    text += &match failed {
+        0 => "the draw is true to what was published\n".to_owned(),
+        _ => format!("{failed} of {} checks failed\n", checks.len()),
+    };
+    terminal::say(&text);
+    if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+    use usher_events::draw::{commitment, drawn_order, merkle_root};
+    use usher_events::ids::{Hash, Ticket};
+
+    use super::*;
+
+    #[test]
+    fn files_are_checked_like_an_address_and_a_fault_fails_the_command() {
+        let dir = tempfile::tempdir().unwrap();
+        let (seed, cohort) = (Hash([7; 32]), [1, 2, 3].map(|ticket| Ticket([ticket; 32])));
+        let root = merkle_root(&cohort);
+        let order = drawn_order(&seed, &root, None, &cohort);
+        let draw = |seed| {
+            json!({
+                "seed_commitment": commitment(&Hash([7; 32])), "seed": seed, "beacon": null,
+                "cohort_root": root, "order_root": merkle_root(&order), "count": 3,
+            })
+        };
+        let write = |name: &str, document: &[u8]| {
+            std::fs::write(dir.path().join(name), document).unwrap();
+            Some(dir.path().join(name))
+        };
+        let verify = |document: serde_json::Value, saved: Option<&[u8]>| {
+            VerifyDraw {
+                opening: None,
+                tickets: Vec::new(),
+                draw: write("draw.json", document.to_string().as_bytes()),
+                cohort: write("cohort.bin", &cohort.map(|ticket| ticket.0).concat()),
+                saved: saved.and_then(|saved| write("saved.json", saved)).into_iter().collect(),
+                proofs: Vec::new(),
+            }
+            .run()
+        };
+        assert_eq!(verify(draw(json!(seed)), None), ExitCode::SUCCESS);
+        assert_eq!(verify(draw(json!(Hash([8; 32]))), None), ExitCode::FAILURE);
+        assert_eq!(verify(draw(json!("no hash")), None), UNREADABLE.into());
+        // As it was in the lobby, kept by a browser on Windows.
+        let lobby = |commitment| {
+            let early =
+                json!({"seed_commitment": commitment, "seed": null, "beacon": null, "cohort_root": null});
+            ["\u{feff}", &early.to_string()].concat()
+        };
+        let kept = lobby(commitment(&seed));
+        assert_eq!(verify(draw(json!(seed)), Some(kept.as_bytes())), ExitCode::SUCCESS);
+        let another = lobby(commitment(&Hash([8; 32])));
+        assert_eq!(verify(draw(json!(seed)), Some(another.as_bytes())), ExitCode::FAILURE);
+        assert_eq!(verify(draw(json!(seed)), Some(b"<html>")), UNREADABLE.into());
+    }
+}

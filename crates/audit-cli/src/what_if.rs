@@ -1,0 +1,90 @@
+//! `usher audit what-if`: how to choose the next evening's rules.
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use clap::Args;
+use serde::Serialize;
+use usher_audit::what_if::{Outcome, Rules};
+use usher_audit::words::{Language, count};
+use usher_config::Config;
+use usher_text::terminal;
+
+use super::{Failure, OfOpening, reading};
+
+#[derive(Debug, Args)]
+pub struct Options {
+    #[command(flatten)]
+    of: OfOpening,
+    /// Maximum number of visitors admitted or inside at once.
+    #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
+    capacity: Option<u32>,
+    /// Admissions per minute.
+    #[arg(long, value_name = "PER_MINUTE", value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
+    rate: Option<u32>,
+    /// How long an unpaid hold lasts.
+    #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u32).range(5..=86_400))]
+    hold_for: Option<u32>,
+    /// Maximum seats per person. Raising it does not make visitors request more seats.
+    #[arg(long, value_parser = clap::value_parser!(u32).range(1..=100))]
+    max_seats: Option<u32>,
+    /// Also write the result as JSON; `-` for standard output instead of text.
+    #[arg(long, value_name = "FILE")]
+    json: Option<PathBuf>,
+}
+
+/// The evening as it was, as the model plays it again, and under the other rules.
+#[derive(Debug, Serialize)]
+struct Compared {
+    was: Outcome,
+    played_again: Outcome,
+    rules: Rules,
+    would_be: Outcome,
+}
+
+pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
+    let (history, _) = reading::history(config, &options.of).await?;
+    let rules = Rules {
+        capacity: options.capacity,
+        admissions_per_minute: options.rate,
+        hold_for_s: options.hold_for,
+        max_seats: options.max_seats,
+    };
+    let compared = Compared {
+        was: Outcome::of(&history),
+        played_again: Outcome::under(&history, &Rules::default()),
+        rules,
+        would_be: Outcome::under(&history, &rules),
+    };
+    if !super::write_json(&compared, options.json.as_deref())? {
+        terminal::say(&text(&compared));
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// What is compared, and how it is told.
+type Row<'a> = (&'a str, &'a dyn Fn(&Outcome) -> String);
+
+fn text(compared: &Compared) -> String {
+    let lasting = |ms: i64| Language::English.lasting(ms / 1_000 * 1_000);
+    let after = |ms: Option<i64>| ms.map_or("not".to_owned(), lasting);
+    let number = |of: fn(&Outcome) -> usize| move |outcome: &Outcome| count(of(outcome) as u64);
+    let rows: [Row<'_>; 8] = [
+        ("19 of 20 seats sold after", &|outcome| after(outcome.mostly_sold_after_ms)),
+        ("sold out after", &|outcome| after(outcome.sold_out_after_ms)),
+        ("seats sold", &|outcome| count(outcome.seats_sold.unsigned_abs())),
+        ("called", &number(|outcome| outcome.called)),
+        ("never called", &number(|outcome| outcome.never_called)),
+        ("of the called, got seats", &number(|outcome| outcome.buyers)),
+        ("half of them waited up to", &|outcome| lasting(outcome.half_waited_ms)),
+        ("19 of 20 waited up to", &|outcome| lasting(outcome.most_waited_ms)),
+    ];
+    let mut text = format!("{:<28}{:>14}{:>14}{:>14}\n", "", "was", "played again", "would be");
+    for (what, of) in rows {
+        let [was, again, would_be] = [&compared.was, &compared.played_again, &compared.would_be].map(of);
+        text += &format!("{what:<28}{was:>14}{again:>14}{would_be:>14}\n");
+    }
+    text + "\n`Played again` has the rules that were: as far as it is from what was, so far may the last column be \
+            from the truth.\nThe same visitors come and go when they did, choose for as long and pay as they did. \
+            Who was never called does what\nsomebody else did. Any free seats will do.\n"
+}

@@ -1,0 +1,51 @@
+//! `usher audit why`: a ticket's, a seat's or a payment's story.
+
+use std::process::ExitCode;
+
+use clap::Args;
+use usher_audit::why::Teller;
+use usher_config::Config;
+use usher_events::ids::Ticket;
+use usher_text::terminal;
+
+use super::{Failure, OfOpening, reading};
+
+#[derive(Debug, Args)]
+pub struct Options {
+    #[command(flatten)]
+    of: OfOpening,
+    #[command(flatten)]
+    what: What,
+    /// Show who had the seat at this time, e.g. `2026-12-15T20:27:26+09:00`. The zone defaults to `--time-zone`,
+    /// and the date to the day of the opening.
+    #[arg(long, value_name = "TIME", requires = "seat")]
+    at: Option<String>,
+}
+
+#[derive(Debug, Args)]
+#[group(required = true, multiple = false)]
+struct What {
+    /// Explain when and why a queue ticket was admitted, and what its visitor got.
+    #[arg(long, value_name = "TICKET")]
+    ticket: Option<Ticket>,
+    /// Show who had a seat, e.g. `evening/G7`, or `G7` if only one showing has it.
+    #[arg(long, value_name = "SEAT")]
+    seat: Option<String>,
+    /// Show the outcome of a payment, by booking reference, booking id or the shop's payment reference.
+    #[arg(long, value_name = "REFERENCE")]
+    booking: Option<String>,
+}
+
+pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
+    let Options { of, what, at } = options;
+    let (history, _) = reading::history(config, &of).await?;
+    let clock = &of.time_zone;
+    let at = at.map(|at| clock.read(&at, history.began_at())).transpose().map_err(Failure::Asked)?;
+    let teller = Teller { history: &history, clock };
+    let story = match (&what.ticket, &what.seat, &what.booking) {
+        (Some(ticket), ..) => teller.ticket(ticket),
+        (_, Some(seat), _) => teller.seat(seat, at),
+        (.., booking) => teller.booking(booking.as_deref().unwrap_or_default()),
+    };
+    Ok(terminal::say(&story.map_err(Failure::asked)?.text(clock, history.partition)))
+}

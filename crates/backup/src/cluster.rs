@@ -1,0 +1,79 @@
+//! A log in Kafka, with the database beside it.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use secrecy::{ExposeSecret, SecretString};
+use usher_config::Config;
+use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
+use usher_log::record::Offset;
+use usher_log::{Log, Partition, ReadError};
+use usher_reach::database::Database;
+use usher_runtime::{RoleError, connect, failed};
+
+use crate::log_copy::Home;
+
+/// A record may wait so long for its acknowledgement: nobody waits for a copy.
+const PATIENCE: Duration = Duration::from_secs(120);
+/// How long a partition may be without a leader, as it is in a topic that was just created.
+const LEADER_TIMEOUT: Duration = Duration::from_secs(15);
+const RETRY_INTERVAL: Duration = Duration::from_millis(200);
+
+/// Servers of a deployment.
+pub struct Cluster {
+    kafka: KafkaConfig,
+    pool: Option<Database>,
+    database_url: SecretString,
+}
+
+impl Cluster {
+    pub(crate) fn of(config: &Config, file: Option<&Path>) -> Result<Self, RoleError> {
+        // What the environment says is about this side.
+        let other = file.map(Config::load_alone).transpose()?;
+        let config = other.as_ref().unwrap_or(config);
+        let kafka = KafkaConfig { message_timeout: PATIENCE, ..connect::kafka(config)? };
+        let has_database = !config.postgres.url.expose_secret().is_empty();
+        let pool = has_database.then(|| connect::postgres(config)).transpose()?;
+        Ok(Self { kafka, pool, database_url: config.postgres.url.clone() })
+    }
+
+    pub(crate) fn shares_database(&self, other: &Self) -> bool {
+        self.database_url.expose_secret() == other.database_url.expose_secret()
+    }
+
+    /// Where each partition ends.
+    pub(crate) async fn ends(&self) -> Result<BTreeMap<Partition, Offset>, RoleError> {
+        let (log, mut ends) = (self.log()?, BTreeMap::new());
+        let deadline = Instant::now() + LEADER_TIMEOUT;
+        for partition in 0..self.kafka.partitions {
+            let end = loop {
+                match log.end(partition).await {
+                    Err(ReadError::Retryable(_)) if Instant::now() < deadline => {
+                        tokio::time::sleep(RETRY_INTERVAL).await
+                    }
+                    end => break end.map_err(failed)?,
+                }
+            };
+            ends.insert(partition, end);
+        }
+        Ok(ends)
+    }
+
+    pub(crate) fn log(&self) -> Result<Arc<dyn Log>, RoleError> {
+        Ok(Arc::new(KafkaLog::new(self.kafka.clone()).map_err(failed)?))
+    }
+
+    pub(crate) fn partitions(&self) -> u32 {
+        self.kafka.partitions
+    }
+
+    pub(crate) async fn create_topics(&self) -> Result<(), RoleError> {
+        ensure_topics(&self.kafka).await.map(drop).map_err(failed)
+    }
+
+    pub(crate) fn home(&self) -> Option<Home<'_>> {
+        Some(Home::Database(self.pool.as_ref()?, self.partitions()))
+    }
+}

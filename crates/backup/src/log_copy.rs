@@ -1,0 +1,230 @@
+//! `usher log copy`: backup, restore, and moving a log to other servers.
+
+mod error;
+mod file;
+mod plan;
+mod side;
+mod state;
+mod summary;
+
+use std::fs;
+use std::sync::Arc;
+use std::time::Duration;
+
+use clap::{Args, Subcommand};
+use rustix::fs::Mode;
+use tokio_util::sync::CancellationToken;
+use tracing::info;
+use usher_config::Config;
+use usher_keys::Register;
+use usher_log::copy::{Copier, Target};
+use usher_log::embedded::EmbeddedLog;
+use usher_log::partition::partition_of;
+use usher_runtime::{RoleError, failed};
+
+pub use self::error::Error;
+use self::plan::Plan;
+use self::side::Side;
+pub(crate) use self::state::Home;
+use self::state::State;
+use crate::inventory::Kind;
+use crate::logs::{Origin, Place, Reading};
+
+const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
+
+/// What is done with logs.
+#[derive(Debug, Subcommand)]
+pub enum LogAct {
+    /// Back up, restore or move a log with its keys and undelivered webhooks, and verify the
+    /// copy. The source may be in use. Running it again copies what is new.
+    ///
+    /// PLACE is `serve`'s data directory; a file whose name ends in `.usher`;
+    /// `kafka`, as configured; or `kafka:FILE`, with the settings in FILE.
+    Copy(CopyOptions),
+}
+
+#[derive(Debug, Args)]
+pub struct CopyOptions {
+    /// The source. It is not changed.
+    #[arg(long, value_name = "PLACE")]
+    from: Place,
+    /// The destination: empty, or an earlier copy of the same log. Nothing else may write there.
+    #[arg(long, value_name = "PLACE")]
+    to: Place,
+    /// Write an incremental backup: only what this earlier copy lacks.
+    #[arg(long, value_name = "PLACE", conflicts_with = "follow")]
+    since: Option<Place>,
+    /// Keep copying until stopped.
+    #[arg(long)]
+    follow: bool,
+    /// Accept a truncated or damaged source: copy what precedes the damage, and report the rest.
+    #[arg(long)]
+    up_to_tear: bool,
+    /// Restore only lost keys and a lost webhook outbox, to a deployment that still has its log.
+    #[arg(long, conflicts_with_all = ["since", "follow"])]
+    state_only: bool,
+}
+
+/// Does what is asked for.
+pub async fn act(config: Config, act: LogAct, stop: CancellationToken) -> Result<(), RoleError> {
+    let LogAct::Copy(options) = act;
+    let interrupted = || failed("interrupted: the copy is incomplete; run the same command again");
+    let copied = stop.run_until_cancelled(Copying::start(&config, &options)).await;
+    let mut copying = copied.ok_or_else(interrupted)?.map_err(failed)?;
+    summary::print_position(&copying.copier, &copying.plan);
+    summary::print_contents(&copying.plan);
+    summary::warn_of_gaps(&copying.plan);
+    if options.follow {
+        info!("the copy is up to date, and is kept so");
+        copying.follow(&stop).await.map_err(failed)?;
+        summary::print_position(&copying.copier, &copying.plan);
+    }
+    copying.finish().map_err(failed)
+}
+
+/// The key register that is stored with the log at `place`.
+pub async fn stored_register(config: &Config, place: &Place) -> Result<Register, Error> {
+    let (mut side, mut state) = (Side::new(config, place)?, State::default());
+    if side.home().is_none() {
+        side.inspect(true)?;
+    }
+    side.read_state(&mut state, |kind| kind == Kind::KeyRegister).await?;
+    Ok(state.register)
+}
+
+struct Copying {
+    plan: Plan,
+    target: Target,
+    copier: Copier,
+}
+
+impl Copying {
+    /// Copies what the source has now, and verifies it.
+    async fn start(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
+        if options.since.is_some() && !matches!(options.to, Place::File(_)) {
+            return Err(Error::SinceNeedsFile);
+        }
+        if options.from == options.to {
+            return Err(Error::SamePlace);
+        }
+        let mut plan = Plan::new(config, options).await?;
+        // Copies contain keys.
+        rustix::process::umask(Mode::from_raw_mode(0o077));
+        // A new file gets its name once it is verified, so that nobody mistakes a part for the whole.
+        let (is_new, partitions, mut rename) = (plan.to.is_new(), plan.manifest.partitions, None);
+        let target = match &mut plan.to.origin {
+            Origin::Cluster(cluster) => Target::Log(cluster.log()?),
+            Origin::File(path, _) => {
+                let name = std::path::absolute(&path).map_err(Error::io(path))?;
+                let dir = name.with_file_name("");
+                fs::create_dir_all(&dir).map_err(Error::io(&dir))?;
+                if is_new {
+                    path.add_extension("partial");
+                    discard_leftover(path).map_err(Error::io(path))?;
+                    rename = Some((name, dir));
+                }
+                Target::File(Arc::new(EmbeddedLog::open_part(path, partitions)?))
+            }
+        };
+        let since: Vec<_> = (0..partitions).map(|partition| plan.before.end(partition)).collect();
+        let mut copier = Copier::new(target.clone(), &since).await?;
+        if !options.state_only {
+            copier.copy(&mut plan.from.up_to(&plan.before, &plan.ends)?).await?;
+            verify(&plan).await?;
+        }
+        let mut copying = Self { plan, target, copier };
+        copying.write_state().await?;
+        if let (Origin::File(path, _), Some((name, dir))) = (&mut copying.plan.to.origin, rename) {
+            fs::rename(&path, &name)
+                .and_then(|()| fs::File::open(dir)?.sync_all())
+                .map_err(Error::io(&name))?;
+            *path = name;
+        }
+        Ok(copying)
+    }
+
+    async fn write_state(&self) -> Result<(), Error> {
+        let Self { plan, target, copier } = self;
+        let partition = |opening: &_| partition_of(opening, plan.manifest.partitions);
+        let mut state = State { manifest: Some(plan.manifest.clone()), ..plan.state.clone() };
+        if let Some(outbox) = &mut state.webhooks {
+            outbox.follow(partition, |partition, offset| copier.moved(partition, offset));
+        }
+        match (plan.to.home(), target) {
+            (Some(home), _) => {
+                state.webhooks.take_if(|_| !plan.restores_outbox);
+                let known = &plan.expected.heads;
+                let openings = known.keys().chain(copier.openings().filter(|new| !known.contains_key(new)));
+                let openings: Vec<_> =
+                    openings.map(|opening| (opening.clone(), partition(opening))).collect();
+                state.write(home, &openings).await
+            }
+            (None, Target::File(log)) => file::append_trailer(log, &state),
+            (None, Target::Log(_)) => Ok(()),
+        }
+    }
+
+    async fn follow(&mut self, stop: &CancellationToken) -> Result<(), Error> {
+        let mut reading = Reading::of(&self.plan.from.origin, self.plan.ends.clone())?;
+        loop {
+            // One more round after the signal picks up the last second.
+            let is_last = stop.run_until_cancelled(tokio::time::sleep(FOLLOW_INTERVAL)).await.is_none();
+            let (from, mut state) = (&self.plan.from, State::default());
+            from.read_state(&mut state, |kind| kind == Kind::Outbox).await?;
+            self.copier.copy(reading.source()).await?;
+            from.read_state(&mut state, |kind| kind != Kind::Outbox).await?;
+            if let Reading::File(source) = &reading
+                && let Some(trailer) = source.beside.last().filter(|_| from.home().is_none())
+            {
+                let unreadable = |cause: serde_json::Error| Error::State {
+                    location: from.place.to_string(),
+                    cause: cause.into(),
+                };
+                state = serde_json::from_slice(&trailer.record.value).map_err(unreadable)?;
+            }
+            self.plan.restores_outbox |=
+                self.plan.state.webhooks.is_none() && !from.shares_database(&self.plan.to);
+            state.merge(&self.plan.state)?;
+            if is_last || !state.is_same(&self.plan.state) {
+                self.plan.state = state;
+                self.write_state().await?;
+            }
+            if is_last {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Cuts off a backup's preallocated space, so that losing any byte of it shows.
+    fn finish(self) -> Result<(), Error> {
+        match (&self.plan.to.origin, &self.target) {
+            (Origin::File(path, None), Target::File(log)) => log.trim().map_err(Error::io(path)),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Empties what an interrupted copy left, unless that copy is still running.
+fn discard_leftover(path: &std::path::Path) -> std::io::Result<()> {
+    let file = fs::File::options().append(true).create(true).open(path)?;
+    file.try_lock().map_err(|_| std::io::Error::other("another copy is writing it"))?;
+    file.set_len(0)
+}
+
+/// Reads the destination afresh, and compares it with what the source was counted to have.
+async fn verify(Plan { to, before, expected, .. }: &Plan) -> Result<(), Error> {
+    let mut actual = before.clone();
+    actual.read(to.reading(before)?.source()).await?;
+    let differing = expected
+        .heads
+        .keys()
+        .chain(actual.heads.keys())
+        .find(|id| actual.heads.get(id) != expected.heads.get(id));
+    match differing {
+        Some(opening) => Err(Error::Unverified(format!("opening `{opening}`"))),
+        None if actual.tips != expected.tips => {
+            Err(Error::Unverified("the last record of a partition".to_owned()))
+        }
+        None => Ok(()),
+    }
+}

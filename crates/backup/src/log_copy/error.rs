@@ -1,0 +1,77 @@
+//! Why a copy failed.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use usher_log::Partition;
+use usher_log::copy::CopyError;
+use usher_log::embedded::{FramesError, OpenError};
+use usher_runtime::RoleError;
+
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    #[error("--since writes a part of a log: `--to` must be a file whose name ends in `.usher`")]
+    SinceNeedsFile,
+    #[error(
+        "--state-only repairs a deployment: `--to` must be a data directory or a topic that has the same log"
+    )]
+    StateNeedsLog,
+    #[error("--from and --to are the same place")]
+    SamePlace,
+    #[error(
+        "--since {0} has records that the source lacks, so they are different logs: take a new full backup"
+    )]
+    ForeignSince(String),
+    #[error("{0}: {1}")]
+    File(PathBuf, FramesError),
+    #[error("{0} is incomplete: {1}. Use an intact copy, or --up-to-tear to accept what it has")]
+    Incomplete(PathBuf, String),
+    #[error("{0} has backup format {1}: use the newer usher that wrote it")]
+    Newer(PathBuf, u32),
+    #[error(
+        "the destination is an incremental backup that begins later than this copy should: write to a new file"
+    )]
+    BeginsLater,
+    #[error("this is an incremental backup without partition {0}: restore the full backup first")]
+    NotFull(Partition),
+    #[error(
+        "usher has already been started at the destination, and began a log of its own there: restore into an empty directory or a new topic (kafka.topic), before starting usher"
+    )]
+    AlreadyStarted,
+    #[error(
+        "{place} has {has} records in partition {partition}, the source only {offered}: it is newer, or another log. Restore backups oldest first, into an empty directory or a new topic"
+    )]
+    Ahead { place: String, partition: Partition, has: u64, offered: u64 },
+    #[error(
+        "the log has {actual} partitions, but the other side or log.partitions has {other}: they must be equal"
+    )]
+    Partitions { actual: u32, other: u32 },
+    #[error("the source has keys or webhooks, which would be lost: set postgres.url for the destination")]
+    NeedsDatabase,
+    #[error(
+        "the destination has a different {0}. If the source has lost its key, restore it from a backup with --state-only; otherwise copy to a new file, directory or database"
+    )]
+    Conflict(String),
+    #[error(
+        "the destination has a different {0}, probably generated after the loss: move it away, and run this again"
+    )]
+    Regenerated(String),
+    #[error("{location}: {cause}")]
+    State { location: String, cause: Box<dyn std::error::Error + Send + Sync> },
+    #[error(
+        "verification failed: {0} differs between source and copy. Do not use the copy; make sure that nothing else writes there, and copy into an empty place"
+    )]
+    Unverified(String),
+    #[error("{0}; nothing in it was changed")]
+    Open(#[from] OpenError),
+    #[error(transparent)]
+    Copy(#[from] CopyError),
+    #[error(transparent)]
+    Setup(#[from] RoleError),
+}
+
+impl Error {
+    pub(super) fn io(path: &Path) -> impl Fn(io::Error) -> Self {
+        |error| Self::File(path.to_owned(), error.into())
+    }
+}

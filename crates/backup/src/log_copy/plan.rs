@@ -1,0 +1,165 @@
+//! Every check that can be made before the first write, so that a refused copy changes nothing.
+
+use usher_config::Config;
+use usher_keys::Register;
+use usher_log::copy::CopyError;
+use usher_log::tally::Tally;
+
+use super::file::{FORMAT, Manifest};
+use super::side::{Ends, Side};
+use super::state::State;
+use super::{CopyOptions, Error};
+use crate::inventory::Kind;
+use crate::logs::{Origin, Place};
+
+/// A copy that is known to fit.
+pub(super) struct Plan {
+    pub(super) from: Side,
+    pub(super) to: Side,
+    pub(super) manifest: Manifest,
+    /// The destination as it is.
+    pub(super) before: Tally,
+    /// The destination as it must be afterwards.
+    pub(super) expected: Tally,
+    /// How far the source is copied.
+    pub(super) ends: Ends,
+    /// The source's state, merged with the destination's.
+    pub(super) state: State,
+    /// Whether the outbox in `state` is to be written to a deployment.
+    pub(super) restores_outbox: bool,
+}
+
+impl Plan {
+    pub(super) async fn new(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
+        let (mut from, mut to) = (Side::new(config, &options.from)?, Side::new(config, &options.to)?);
+        // The outbox is read before the log, from which later messages are derived. The keys are
+        // read after it, so that every event has its key.
+        let mut state = State::default();
+        from.read_state(&mut state, |kind| kind == Kind::Outbox).await?;
+        from.inspect(options.up_to_tear)?;
+        let ends = from.ends().await?;
+        from.read_state(&mut state, |kind| kind != Kind::Outbox).await?;
+
+        to.ensure_unlocked()?;
+        if !to.is_new() {
+            // The next run discards a write that a crash interrupted.
+            to.inspect(true)?;
+        }
+        if let Origin::Cluster(cluster) = &to.origin {
+            // Do not create a topic with the wrong partition count.
+            partition_count([from.partitions().or(from.origin.partitions(config).ok()), to.partitions()])?;
+            cluster.create_topics().await?;
+        }
+        let since = since(config, options, &from, &ends).await?;
+        if to.is_new() {
+            to.file.base.clone_from(&since.tips);
+        } else if since.reaches(&to.file.base).is_err() {
+            return Err(Error::BeginsLater);
+        }
+        let before = to.tally().await?;
+        let expected = if options.state_only {
+            same_log(&from, &to, &before).await?
+        } else {
+            continued(&from, &ends, &to.place, &before).await.map_err(|error| match error {
+                Error::Ahead { .. } | Error::Copy(CopyError::Another { .. })
+                    if before.heads.is_empty() && !matches!(to.place, Place::File(_)) =>
+                {
+                    Error::AlreadyStarted
+                }
+                error => error,
+            })?
+        };
+        let counts =
+            [expected.partitions, since.partitions, from.partitions(), before.partitions, to.partitions()];
+        let partitions = partition_count(counts)?.unwrap_or(config.log.partitions);
+        if from.file.trailer.is_some() && from.file.manifest().is_none() && !options.up_to_tear {
+            check_format_1(&state, &expected, partitions)?;
+        }
+
+        let mut existing = State::default();
+        to.read_state(&mut existing, |_| true).await?;
+        let keeps_outbox = from.shares_database(&to) || options.state_only && state.shares_outbox(&existing);
+        let restores_outbox = state.webhooks.is_some() && !keeps_outbox;
+        if options.state_only {
+            // The deployment is newer than its backup.
+            existing.webhooks.take_if(|_| restores_outbox);
+            std::mem::swap(&mut state, &mut existing);
+        }
+        let logged: Register = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
+        state.register.add(logged.changes());
+        state.merge(&existing).map_err(|error| match error {
+            Error::Conflict(key) if options.state_only => Error::Regenerated(key),
+            error => error,
+        })?;
+        if to.home().is_none() && matches!(to.place, Place::Kafka(_)) && state.needs_database(&logged) {
+            return Err(Error::NeedsDatabase);
+        }
+        let manifest = Manifest { format: FORMAT, partitions, base: to.file.base.clone() };
+        Ok(Self { from, to, manifest, before, expected, ends, state, restores_outbox })
+    }
+}
+
+/// The copy that `--since` names, or an empty log.
+async fn since(config: &Config, options: &CopyOptions, from: &Side, ends: &Ends) -> Result<Tally, Error> {
+    let Some(place) = &options.since else { return Ok(Tally::default()) };
+    let mut earlier = Side::new(config, place)?;
+    earlier.inspect(false)?;
+    let tally = earlier.tally().await?;
+    ensure_not_ahead(place, &tally, from, ends).map_err(|_| Error::ForeignSince(place.to_string()))?;
+    Ok(Tally { partitions: tally.partitions.or(earlier.partitions()), ..tally })
+}
+
+/// `before`, continued with the source.
+async fn continued(from: &Side, ends: &Ends, place: &Place, before: &Tally) -> Result<Tally, Error> {
+    before.reaches(&from.file.base)?;
+    ensure_not_ahead(place, before, from, ends)?;
+    from.tally_on(before.clone(), ends).await
+}
+
+fn ensure_not_ahead(place: &Place, tally: &Tally, from: &Side, ends: &Ends) -> Result<(), Error> {
+    // An incremental backup of format 1 does not mention unchanged partitions.
+    let may_omit = from.file.manifest().is_none() && matches!(from.place, Place::File(_));
+    for (&partition, tip) in &tally.tips {
+        let offered = ends.get(&partition).copied().unwrap_or(if may_omit { tip.end } else { 0 });
+        if offered < tip.end {
+            return Err(Error::Ahead { place: place.to_string(), partition, has: tip.end, offered });
+        }
+    }
+    Ok(())
+}
+
+/// Checks that the destination's log is the source's, or continues it.
+async fn same_log(from: &Side, to: &Side, before: &Tally) -> Result<Tally, Error> {
+    let (backup, ends) = (from.tally().await?, to.ends().await?);
+    if to.home().is_none() || before.reaches(&backup.tips).is_err() {
+        return Err(Error::StateNeedsLog);
+    }
+    match to.tally_on(backup, &ends).await {
+        Err(Error::Copy(CopyError::Another { .. })) => Err(Error::StateNeedsLog),
+        other => other.map(|_| before.clone()),
+    }
+}
+
+/// The count on which all that state one agree.
+fn partition_count(stated: impl IntoIterator<Item = Option<u32>>) -> Result<Option<u32>, Error> {
+    let mut stated = stated.into_iter().flatten();
+    let Some(actual) = stated.next() else { return Ok(None) };
+    stated
+        .find(|other| *other != actual)
+        .map_or(Ok(Some(actual)), |other| Err(Error::Partitions { actual, other }))
+}
+
+/// Format 1 does not record what it continues. But every partition of a whole log has a
+/// takeover, and the outbox says how far the log went at least.
+fn check_format_1(state: &State, expected: &Tally, partitions: u32) -> Result<(), Error> {
+    if let Some(partition) = (0..partitions).find(|partition| expected.end(*partition) == 0) {
+        return Err(Error::NotFull(partition));
+    }
+    for (&partition, checkpoint) in state.webhooks.iter().flat_map(|outbox| &outbox.checkpoints) {
+        let from = expected.end(partition);
+        if from < checkpoint.position {
+            return Err(CopyError::Missing { partition, from, to: checkpoint.position - 1 }.into());
+        }
+    }
+    Ok(())
+}

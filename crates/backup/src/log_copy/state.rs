@@ -1,0 +1,232 @@
+//! Reads and restores the state that the log cannot rebuild, item by item of [`STATE`].
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::ErrorKind;
+use std::path::Path;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde::{Deserialize, Serialize};
+use usher_command::claims::{Kept, KeyFiles, SubjectKey, SubjectKeyStore};
+use usher_events::event::Signs;
+use usher_events::ids::OpeningId;
+use usher_http::key_ring::{self, PublicKey};
+use usher_keys::{KeyStore, Register};
+use usher_log::Partition;
+use usher_projector::webhooks::{Contents, EmbeddedOutbox};
+use usher_text::text_file;
+#[cfg(feature = "servers")]
+use {
+    usher_command::claims::PostgresKeys, usher_projector::webhooks::PostgresOutbox,
+    usher_reach::database::Database,
+};
+
+use super::Error;
+use super::file::Manifest;
+use crate::inventory::{DRAW_KEY, Item, Kind, PASS_KEY, RECEIPT_KEY, STATE};
+
+type Cause = Box<dyn std::error::Error + Send + Sync>;
+
+/// Where a deployment keeps its state.
+#[derive(Clone, Copy)]
+pub(crate) enum Home<'a> {
+    Directory(&'a Path),
+    /// With the log's partition count.
+    #[cfg(feature = "servers")]
+    Database(&'a Database, u32),
+}
+
+impl Home<'_> {
+    fn register(self) -> KeyStore {
+        match self {
+            Self::Directory(dir) => KeyStore::in_directory(dir),
+            #[cfg(feature = "servers")]
+            Self::Database(database, _) => KeyStore::Database(database.clone()),
+        }
+    }
+
+    fn subjects(self, item: &Item) -> Box<dyn SubjectKeyStore> {
+        match self {
+            Self::Directory(dir) => Box::new(KeyFiles::new(dir.join(item.file))),
+            #[cfg(feature = "servers")]
+            Self::Database(database, _) => Box::new(PostgresKeys::new(database.clone())),
+        }
+    }
+
+    fn error(self, item: &Item, cause: Cause) -> Error {
+        let location = match self {
+            Self::Directory(dir) => dir.join(item.file).display().to_string(),
+            #[cfg(feature = "servers")]
+            Self::Database(..) => {
+                format!("{} (check postgres.url, and that `usher migrate` has run)", item.tables.join(", "))
+            }
+        };
+        Error::State { location, cause }
+    }
+}
+
+/// The state, in the form that a backup's trailer has.
+#[derive(Default, Clone, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct State {
+    /// Generated keys by file name.
+    pub(super) keys: BTreeMap<String, String>,
+    /// Subject keys by opening; `None` if destroyed.
+    pub(super) subjects: BTreeMap<OpeningId, Option<String>>,
+    pub(super) webhooks: Option<Contents>,
+    #[serde(rename = "staff")]
+    pub(super) register: Register,
+    pub(super) manifest: Option<Manifest>,
+}
+
+impl State {
+    /// Reads the items of the `wanted` kinds.
+    pub(super) async fn read(&mut self, home: Home<'_>, wanted: impl Fn(Kind) -> bool) -> Result<(), Error> {
+        for item in STATE.iter().filter(|item| wanted(item.kind)) {
+            self.read_item(home, item).await.map_err(|cause| home.error(item, cause))?;
+        }
+        Ok(())
+    }
+
+    async fn read_item(&mut self, home: Home<'_>, item: &Item) -> Result<(), Cause> {
+        match (item.kind, home) {
+            (Kind::GeneratedKey, Home::Directory(dir)) => match fs::read_to_string(dir.join(item.file)) {
+                Err(error) if error.kind() == ErrorKind::NotFound => {}
+                text => drop(self.keys.insert(item.file.to_owned(), text?.trim().to_owned())),
+            },
+            #[cfg(feature = "servers")]
+            (Kind::GeneratedKey, Home::Database(..)) => {}
+            (Kind::KeyRegister, _) => self.register = home.register().read().await?.unwrap_or_default(),
+            (Kind::SubjectKeys, _) => {
+                let store = home.subjects(item);
+                for opening in store.openings().await? {
+                    if let Some(Kept::Key(key)) = store.find(&opening).await? {
+                        self.subjects.insert(opening, Some(STANDARD.encode(key.bytes())));
+                    }
+                }
+                self.subjects.extend(store.destroyed().await?.into_iter().map(|opening| (opening, None)));
+            }
+            (Kind::Outbox, Home::Directory(dir)) => {
+                let file = dir.join(item.file);
+                self.webhooks = file.exists().then(|| EmbeddedOutbox::contents(&file)).transpose()?;
+            }
+            #[cfg(feature = "servers")]
+            (Kind::Outbox, Home::Database(database, partitions)) => {
+                let contents = PostgresOutbox::contents(database, partitions).await?;
+                self.webhooks = (!contents.receivers.is_empty()).then_some(contents);
+            }
+        }
+        Ok(())
+    }
+
+    /// Restores every item. `openings` are all of the log, with their partitions.
+    pub(super) async fn write(
+        &self,
+        home: Home<'_>,
+        openings: &[(OpeningId, Partition)],
+    ) -> Result<(), Error> {
+        for item in STATE {
+            self.write_item(home, item, openings).await.map_err(|cause| home.error(item, cause))?;
+        }
+        Ok(())
+    }
+
+    #[cfg_attr(not(feature = "servers"), expect(unused_variables))]
+    async fn write_item(
+        &self,
+        home: Home<'_>,
+        item: &Item,
+        openings: &[(OpeningId, Partition)],
+    ) -> Result<(), Cause> {
+        match (item.kind, home) {
+            (Kind::GeneratedKey, Home::Directory(dir)) => {
+                if let Some(text) = self.keys.get(item.file) {
+                    text_file::replace(dir, item.file, text)?;
+                }
+            }
+            #[cfg(feature = "servers")]
+            (Kind::GeneratedKey, Home::Database(..)) => {}
+            (Kind::KeyRegister, _) => home.register().merge(&self.register).await?,
+            (Kind::SubjectKeys, _) => {
+                for (opening, key) in &self.subjects {
+                    let invalid = |_| format!("the subject key of `{opening}` has the wrong length");
+                    let kept = match key {
+                        Some(key) => {
+                            Kept::Key(SubjectKey::new(STANDARD.decode(key)?.try_into().map_err(invalid)?))
+                        }
+                        None => Kept::Destroyed,
+                    };
+                    home.subjects(item).keep(opening, &kept).await?;
+                }
+            }
+            (Kind::Outbox, _) => match (&self.webhooks, home) {
+                (Some(outbox), Home::Directory(dir)) => {
+                    EmbeddedOutbox::restore(&dir.join(item.file), outbox)?
+                }
+                #[cfg(feature = "servers")]
+                (Some(outbox), Home::Database(database, _)) => {
+                    PostgresOutbox::restore(database, outbox, openings).await?
+                }
+                (None, _) => {}
+            },
+        }
+        Ok(())
+    }
+
+    fn generated_signing_keys(&self) -> Vec<(Signs, PublicKey)> {
+        let public = |file: &str| key_ring::public_key_of(&self.keys.get(file)?.as_str().into()).ok();
+        let files = [(PASS_KEY, Signs::Passes), (RECEIPT_KEY, Signs::Receipts)];
+        files.into_iter().filter_map(|(file, signs)| Some((signs, public(file)?))).collect()
+    }
+
+    /// Adds what only `older` has, so that a copy never loses a key or undoes a removal. Refuses
+    /// keys that events depend on, if they differ.
+    pub(super) fn merge(&mut self, older: &Self) -> Result<(), Error> {
+        if self.keys.get(DRAW_KEY).zip(older.keys.get(DRAW_KEY)).is_some_and(|(own, other)| own != other) {
+            return Err(Error::Conflict(DRAW_KEY.to_owned()));
+        }
+        for (opening, other) in &older.subjects {
+            let own = self.subjects.entry(opening.clone()).or_insert_with(|| other.clone());
+            match (&own, other) {
+                (Some(own), Some(other)) if own != other => {
+                    return Err(Error::Conflict(format!("subject key for `{opening}`")));
+                }
+                (_, None) => *own = None,
+                _ => {}
+            }
+        }
+        self.register.add(older.register.changes());
+        self.subjects.extend(self.register.destroyed().map(|opening| (opening.clone(), None)));
+        for (signs, key) in [self.generated_signing_keys(), older.generated_signing_keys()].concat() {
+            self.register.publish(signs, key);
+        }
+        for (file, text) in &older.keys {
+            self.keys.entry(file.clone()).or_insert_with(|| text.clone());
+        }
+        if self.webhooks.is_none() {
+            self.webhooks.clone_from(&older.webhooks);
+        }
+        Ok(())
+    }
+
+    /// Whether both have the same outbox, at whatever age. One that was recreated after a loss
+    /// has known its receivers for a shorter time.
+    pub(super) fn shares_outbox(&self, other: &Self) -> bool {
+        self.webhooks.as_ref().zip(other.webhooks.as_ref()).is_some_and(|(own, other)| {
+            own.receivers.iter().any(|(receiver, since)| other.receivers.get(receiver) == Some(since))
+        })
+    }
+
+    /// Whether it has anything beyond the `logged` key changes.
+    pub(super) fn needs_database(&self, logged: &Register) -> bool {
+        self.subjects.values().any(Option::is_some)
+            || self.webhooks.is_some()
+            || !logged.includes(&self.register)
+    }
+
+    pub(super) fn is_same(&self, other: &Self) -> bool {
+        (&self.keys, &self.subjects, &self.webhooks, &self.register)
+            == (&other.keys, &other.subjects, &other.webhooks, &other.register)
+    }
+}

@@ -1,0 +1,90 @@
+//! What a copy reports: what it verified, and what it lacks.
+
+use tracing::warn;
+use usher_events::event::Signs;
+use usher_log::copy::Copier;
+use usher_text::terminal;
+
+use super::plan::Plan;
+use crate::inventory::{DRAW_KEY, OPERATOR_HASH};
+use crate::logs::Place;
+
+pub(super) fn print_position(copier: &Copier, plan: &Plan) {
+    let ends = (0_u32..).zip(copier.ends()).filter(|(_, end)| *end > 0);
+    let ends: Vec<String> = ends.map(|(partition, end)| format!("{partition}.{end}")).collect();
+    let summary = copier.summary();
+    let newest =
+        summary.newest.or(plan.expected.newest).map(|at| format!(", the last one of {}", at.to_rfc3339()));
+    terminal::say(&format!(
+        "copied {} records{}, and found them the same\nthe copy ends at {}\n",
+        summary.records,
+        newest.unwrap_or_default(),
+        ends.join(",")
+    ));
+}
+
+pub(super) fn print_contents(Plan { expected, state, .. }: &Plan) {
+    let width = expected.heads.keys().map(|opening| opening.as_str().len()).fold("opening".len(), usize::max);
+    let mut text = format!("verified openings: {}\n", expected.heads.len());
+    if !expected.heads.is_empty() {
+        text += &format!("  {:width$}  {:>10}  chain head\n", "opening", "events");
+    }
+    for (opening, head) in &expected.heads {
+        text += &format!("  {:width$}  {:>10}  {}\n", opening.as_str(), head.events, head.chain);
+    }
+    text += &format!(
+        "receipt keys: {}, subject keys: {}, API keys created: {}, revoked: {}, undelivered webhooks: {}\n",
+        state.register.verifying(Signs::Receipts).len(),
+        state.subjects.values().flatten().count(),
+        state.register.created().len(),
+        state.register.revoked().len(),
+        state.webhooks.as_ref().map_or(0, |outbox| outbox.messages.len()),
+    );
+    terminal::say(&text);
+}
+
+pub(super) fn warn_of_gaps(Plan { from, to, expected, before, state, .. }: &Plan) {
+    if let Some(damage) = &from.file.damage {
+        terminal::say(&format!("{} was copied only in part: {damage}\n", from.place));
+    }
+    match (&from.place, &from.file.trailer) {
+        (Place::Kafka(_), _) if from.home().is_none() => warn!(
+            "postgres.url is not set for the source: subject keys and undelivered webhooks are not copied"
+        ),
+        (Place::File(_), None) => warn!(
+            "the source is a bare log or an unfinished backup: it has no keys and no undelivered webhooks"
+        ),
+        (Place::File(_), Some(_)) if from.file.is_open_ended => warn!(
+            "the last copy to this backup did not finish: its keys and webhooks may be older than its last record"
+        ),
+        (Place::File(_), Some(trailer)) if trailer.manifest.is_none() && !before.tips.is_empty() => {
+            warn!("backup format 1 does not record its predecessor: check that you left out no file")
+        }
+        _ => {}
+    }
+    if state.register.verifying(Signs::Receipts).is_empty() {
+        warn!(
+            "the copy has no receipt key: QR codes and receipts issued earlier are refused, unless the original key is in receipt.keys or `receipt.key` is put into the data directory"
+        );
+    }
+    for (opening, _) in expected
+        .heads
+        .iter()
+        .filter(|(opening, head)| head.has_subjects && !state.subjects.contains_key(opening))
+    {
+        warn!(%opening, "the copy has no subject key for this opening: new claims are refused");
+    }
+    if matches!(to.place, Place::Kafka(_)) {
+        if state.keys.contains_key(DRAW_KEY) {
+            warn!(
+                "openings that are not drawn yet need the secret in `draw.key`: add it to draw.keys with the id `local` (docs/backup.md)"
+            );
+        }
+        if let Some(sha256) = state.keys.get(OPERATOR_HASH) {
+            warn!(
+                sha256,
+                "the roles accept the operator key that `serve` generated only if its hash is in auth.keys"
+            );
+        }
+    }
+}

@@ -1,0 +1,153 @@
+//! Where logs are, and how each is read: `serve`'s directory, a file, or Kafka.
+
+use std::convert::Infallible;
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::str::FromStr;
+
+use usher_config::Config;
+use usher_events::event::{Event, KeysChanged};
+use usher_keys::Register;
+use usher_log::Partition;
+use usher_log::copy::{FileSource, LogSource, Source};
+use usher_log::embedded::Frames;
+use usher_log::record::Offset;
+use usher_log::tally::Tally;
+use usher_runtime::{RoleError, failed};
+
+use crate::cluster::Cluster;
+
+/// Where a log is.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Place {
+    /// With the settings in a file, if not with those of this command.
+    Kafka(Option<PathBuf>),
+    Directory(PathBuf),
+    File(PathBuf),
+}
+
+impl FromStr for Place {
+    type Err = Infallible;
+
+    fn from_str(text: &str) -> Result<Self, Infallible> {
+        let path = PathBuf::from(text);
+        let is_file = path.is_file() || path.extension().is_some_and(|end| end == "usher") && !path.is_dir();
+        Ok(match text.split_once(':') {
+            _ if text == "kafka" => Self::Kafka(None),
+            Some(("kafka", file)) => Self::Kafka(Some(file.into())),
+            _ if is_file => Self::File(path),
+            _ => Self::Directory(path),
+        })
+    }
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Kafka(None) => f.write_str("kafka"),
+            Self::Kafka(Some(file)) => write!(f, "kafka:{}", file.display()),
+            Self::Directory(path) | Self::File(path) => write!(f, "{}", path.display()),
+        }
+    }
+}
+
+/// Where records come from, with what is beside them.
+pub enum Origin {
+    Cluster(Cluster),
+    /// A log's file, with its data directory if it is in one.
+    File(PathBuf, Option<PathBuf>),
+}
+
+impl Origin {
+    pub fn of(config: &Config, place: &Place) -> Result<Self, RoleError> {
+        Ok(match place {
+            Place::Kafka(file) => Self::Cluster(Cluster::of(config, file.as_deref())?),
+            Place::Directory(dir) => Self::File(dir.join(crate::inventory::LOG), Some(dir.clone())),
+            Place::File(file) => Self::File(file.clone(), None),
+        })
+    }
+
+    /// How many partitions the log has: its first record says so.
+    pub fn partitions(&self, config: &Config) -> Result<u32, RoleError> {
+        let file = match self {
+            Self::Cluster(cluster) => return Ok(cluster.partitions()),
+            Self::File(file, _) => file,
+        };
+        if let Some(appended) = open(file)?.next_append().map_err(failed)? {
+            let event = appended.records.first().and_then(|stored| stored.record.event().ok());
+            return match event.as_deref() {
+                Some(Event::WriterClaimed(takeover)) => Ok(takeover.partitions),
+                _ => Err(RoleError::Other(format!(
+                    "{}: its beginning is missing; if it is an incremental backup, restore it on top of the full one first",
+                    file.display()
+                ))),
+            };
+        }
+        Ok(config.log.partitions)
+    }
+}
+
+pub fn open(file: &Path) -> Result<Frames, RoleError> {
+    Frames::open(file).map_err(|error| RoleError::Other(format!("{}: {error}", file.display())))
+}
+
+pub enum Reading {
+    File(FileSource),
+    Log(LogSource),
+}
+
+impl Reading {
+    /// From these offsets on, where each partition is read for itself.
+    pub fn of(
+        origin: &Origin,
+        from: impl IntoIterator<Item = (Partition, Offset)>,
+    ) -> Result<Self, RoleError> {
+        Ok(match origin {
+            Origin::Cluster(cluster) => Self::Log(LogSource::new(cluster.log()?, from)),
+            Origin::File(file, _) => Self::File(FileSource::new(open(file)?)),
+        })
+    }
+
+    pub fn source(&mut self) -> &mut dyn Source {
+        match self {
+            Self::File(source) => source,
+            Self::Log(source) => source,
+        }
+    }
+}
+
+/// The key changes that the log at `place` records before `position`.
+pub async fn logged_keys(config: &Config, place: &Place, position: u64) -> Result<Register, RoleError> {
+    let origin = Origin::of(config, place)?;
+    // This also waits for the leaders of a topic that `migrate` has just created.
+    if let Origin::Cluster(cluster) = &origin
+        && cluster.ends().await?.get(&KeysChanged::PARTITION) == Some(&0)
+    {
+        return Ok(Register::default());
+    }
+    let mut tally = Tally::default();
+    let mut reading = Reading::of(&origin, [(KeysChanged::PARTITION, 0)])?;
+    tally.read(reading.source()).await.map_err(failed)?;
+    Ok(tally
+        .key_changes
+        .into_iter()
+        .filter(|(offset, _)| *offset < position)
+        .map(|(_, change)| change)
+        .collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_place_is_a_directory_a_file_or_kafka() {
+        let place = |text: &str| text.parse::<Place>().unwrap();
+        assert_eq!(place("data"), Place::Directory("data".into()));
+        assert_eq!(place("/backup/2026.12.20"), Place::Directory("/backup/2026.12.20".into()));
+        assert_eq!(place("/backup/evening.usher"), Place::File("/backup/evening.usher".into()));
+        assert_eq!(place("kafka"), Place::Kafka(None));
+        assert_eq!(place("kafka:seoul.toml"), Place::Kafka(Some("seoul.toml".into())));
+        assert_eq!(place("./kafka"), Place::Directory("./kafka".into()));
+    }
+}

@@ -1,0 +1,29 @@
+//! A file of settings, in whichever encoding its editor saved it.
+
+use std::path::{Path, PathBuf};
+
+use figment::providers::{Format, Toml};
+use figment::value::{Dict, Map};
+use figment::{Metadata, Profile, Provider};
+
+/// Its text, and its name for what is said of faults.
+pub(super) struct Saved {
+    path: PathBuf,
+    text: String,
+}
+
+impl Saved {
+    pub(super) fn read(path: &Path) -> Result<Self, String> {
+        Ok(Self { path: path.to_owned(), text: usher_text::text_file::read(path)? })
+    }
+}
+
+impl Provider for Saved {
+    fn metadata(&self) -> Metadata {
+        Metadata::from("TOML file", self.path.as_path())
+    }
+
+    fn data(&self) -> Result<Map<Profile, Dict>, figment::Error> {
+        Toml::string(&self.text).data()
+    }
+}

@@ -1,0 +1,381 @@
+//! Settings: commented defaults, then a file, then the environment.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
+
+mod environment;
+mod faults;
+mod file;
+mod pages;
+pub mod secrets;
+mod servers;
+#[cfg(test)]
+mod tests;
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use figment::Figment;
+use figment::providers::{Format, Toml};
+use figment::value::{Dict, Value};
+use garde::Validate;
+use secrecy::{ExposeSecret, SecretString};
+use serde::Deserialize;
+
+pub use self::pages::Pages;
+use self::secrets::{Contents, Fault, Fetch, Fetched, Keeper, Place, Renewal};
+pub use self::servers::{Kafka, Mechanism, Postgres, Redis, Security};
+
+/// The commented defaults, compiled in.
+pub const DEFAULTS: &str = include_str!("../../../usher.default.toml");
+
+/// Why the settings cannot be used.
+#[derive(Debug, thiserror::Error)]
+pub enum ConfigError {
+    /// The file cannot be read.
+    #[error("{0}")]
+    File(String),
+    /// A key is unknown, or a value has the wrong type.
+    #[error("{}", faults::form(.0))]
+    Form(Box<figment::Error>),
+    /// A setting says wrongly where its value is, or that is not there.
+    #[error("{0}")]
+    Reference(#[from] Fault),
+    /// A value that stands elsewhere cannot be fetched.
+    #[error("a secret cannot be fetched: {0}")]
+    Fetch(String),
+    /// A value is out of its bounds.
+    #[error("{}", bounds(.0))]
+    Bounds(#[from] garde::Report),
+    /// Who sent a record would not wait for what becomes of it.
+    #[error(
+        "kafka.message_timeout_ms: {0} is not below writer.patience_ms ({1}); \
+         where the brokers take longer to replace a leader, raise both"
+    )]
+    Outlived(u32, u64),
+    /// A setting that the role needs is empty.
+    #[error("`{0}` is needed for this role (environment: USHER_{1})")]
+    Missing(&'static str, &'static str),
+}
+
+fn bounds(report: &garde::Report) -> String {
+    report.iter().map(|(path, fault)| format!("{path}: {fault}")).collect::<Vec<_>>().join("; ")
+}
+
+/// All settings. `usher.default.toml` says what each means.
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Config {
+    #[garde(dive)]
+    pub http: Http,
+    #[garde(skip)]
+    pub data: Data,
+    #[garde(dive)]
+    pub log: Log,
+    #[garde(dive)]
+    pub trace: Trace,
+    #[garde(dive)]
+    pub pages: Pages,
+    #[garde(dive)]
+    pub auth: Auth,
+    #[garde(dive)]
+    pub draw: Draw,
+    #[garde(dive)]
+    pub pass: Pass,
+    #[garde(dive)]
+    pub receipt: Receipt,
+    #[garde(dive)]
+    pub claims: Claims,
+    #[garde(dive)]
+    pub limits: Limits,
+    #[garde(dive)]
+    pub writer: Writer,
+    #[garde(dive)]
+    pub kafka: Kafka,
+    #[garde(dive)]
+    pub redis: Redis,
+    #[garde(dive)]
+    pub postgres: Postgres,
+    #[garde(dive)]
+    pub query: Query,
+    #[garde(dive)]
+    pub webhooks: Webhooks,
+    #[garde(dive)]
+    pub export: Export,
+    #[garde(dive)]
+    pub secrets: servers::Secrets,
+    /// Tells when secrets in them are renewed.
+    #[garde(skip)]
+    #[serde(skip)]
+    pub renewal: Renewal,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Http {
+    #[garde(skip)]
+    pub listen: String,
+    #[garde(skip)]
+    pub advertise: String,
+    #[garde(range(min = 1, max = 600))]
+    pub timeout_s: u64,
+    #[garde(range(max = 600))]
+    pub shutdown_delay_s: u64,
+    #[garde(length(max = 100))]
+    pub allowed_origins: Vec<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Data {
+    pub dir: PathBuf,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Log {
+    #[garde(range(min = 1, max = 1_024))]
+    pub partitions: u32,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum TraceFormat {
+    Text,
+    Json,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Trace {
+    #[garde(skip)]
+    pub format: TraceFormat,
+    #[garde(skip)]
+    pub filter: String,
+    #[garde(skip)]
+    pub otlp_endpoint: String,
+    #[garde(range(min = 0.0, max = 1.0))]
+    pub sample_ratio: f64,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Auth {
+    #[garde(skip)]
+    pub operator_key: SecretString,
+    #[garde(skip)]
+    pub merchant_key: SecretString,
+    #[garde(custom(faults::of_api_keys))]
+    pub keys: Vec<usher_http::auth::KeyConfig>,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Draw {
+    #[garde(custom(faults::of_draw_keys))]
+    pub keys: Vec<DrawKey>,
+    #[garde(skip)]
+    pub beacon_url: String,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Pass {
+    #[garde(length(min = 1, max = 200))]
+    pub issuer: String,
+    #[garde(custom(faults::of_signing_keys))]
+    pub keys: Vec<SigningKey>,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Export {
+    #[garde(skip)]
+    pub dir: String,
+    #[garde(range(min = 1, max = 8_760))]
+    pub every_h: u64,
+    #[garde(skip)]
+    pub format: ExportFormat,
+}
+
+/// Output format.
+#[derive(Debug, Clone, Copy, clap::ValueEnum, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum ExportFormat {
+    Parquet,
+    /// Excel workbook, with times in `--time-zone`.
+    Xlsx,
+    /// Comma-separated text. Spreadsheets misread a seat such as 12-22 as a date.
+    Csv,
+    /// One JSON object per line.
+    Jsonl,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Receipt {
+    #[garde(custom(faults::of_signing_keys))]
+    pub keys: Vec<SigningKey>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SigningKey {
+    pub id: String,
+    pub secret: SecretString,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Claims {
+    #[garde(range(min = 1, max = 3_650))]
+    pub keep_days: u32,
+    #[garde(length(max = 100), custom(distinct_issuers))]
+    pub issuers: Vec<usher_command::claims::IssuerConfig>,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Limits {
+    /// Not set is not 0: `usher.default.toml` says what holds then.
+    #[garde(range(max = 1_000_000))]
+    pub joins_per_address_per_minute: Option<u32>,
+    #[garde(range(max = 1_000_000))]
+    pub joins_per_opening_per_second: u32,
+    #[garde(length(max = 1_000))]
+    pub trusted_proxies: Vec<String>,
+}
+
+fn distinct_issuers(issuers: &[usher_command::claims::IssuerConfig], (): &()) -> garde::Result {
+    for (at, one) in issuers.iter().enumerate() {
+        if one.issuer.is_empty() || one.jwks.is_empty() {
+            return Err(garde::Error::new("an issuer needs a name and a `jwks`"));
+        }
+        if issuers[..at].iter().any(|earlier| earlier.issuer == one.issuer) {
+            return Err(garde::Error::new(format!("the issuer `{}` is there twice", one.issuer)));
+        }
+    }
+    Ok(())
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DrawKey {
+    pub id: String,
+    pub secret: SecretString,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Writer {
+    #[garde(range(min = 1, max = 100_000))]
+    pub max_in_flight: usize,
+    #[garde(range(min = 1, max = 1_000_000))]
+    pub mailbox: usize,
+    #[garde(range(min = 100, max = 60_000))]
+    pub patience_ms: u64,
+    #[garde(skip)]
+    pub pass_over: Vec<usher_command::writer::Place>,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Query {
+    #[garde(range(min = 1, max = 60_000))]
+    pub after_timeout_ms: u64,
+    #[garde(range(min = 1, max = 1_000_000))]
+    pub after_waiters: usize,
+    #[garde(range(min = 1, max = 1_000_000))]
+    pub updates_connections: usize,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Webhooks {
+    #[garde(length(max = 100), custom(faults::of_receivers))]
+    pub receivers: Vec<usher_projector::webhooks::ReceiverConfig>,
+    #[garde(range(min = 1, max = 60))]
+    pub timeout_s: u64,
+    #[garde(range(min = 1, max = 1_000))]
+    pub refusals: u32,
+    #[garde(range(min = 1, max = 8_760))]
+    pub give_up_after_h: u64,
+    #[garde(skip)]
+    pub stop_when_gone: bool,
+}
+
+/// What all settings are when nobody sets them.
+fn defaults() -> Value {
+    Figment::from(Toml::string(DEFAULTS)).find_value("").unwrap_or_else(|_| Dict::new().into())
+}
+
+/// The defaults, and `file` if there is one.
+fn layers(file: Option<&Path>) -> Result<Figment, ConfigError> {
+    let defaults = Figment::from(Toml::string(DEFAULTS));
+    let Some(file) = file else { return Ok(defaults) };
+    Ok(defaults.merge(file::Saved::read(file).map_err(ConfigError::File)?))
+}
+
+impl Config {
+    /// Reads the defaults, then `file` if there is one, then the environment.
+    pub fn load(file: Option<&Path>) -> Result<Self, ConfigError> {
+        Self::of(environment::add(layers(file)?, &defaults()))
+    }
+
+    /// Reads the defaults, then `file`, whatever the environment says.
+    pub fn load_alone(file: &Path) -> Result<Self, ConfigError> {
+        Self::of(layers(Some(file))?)
+    }
+
+    /// The settings, with those that stand elsewhere, which are kept fresh.
+    fn of(figment: Figment) -> Result<Self, ConfigError> {
+        let form = |error| ConfigError::Form(Box::new(error));
+        let places = secrets::places(&figment.find_value("").map_err(form)?)?;
+        let contents = if places.is_empty() {
+            Contents::new()
+        } else {
+            Fetch::all_at_once(&places).map_err(ConfigError::Fetch)?
+        };
+        let mut config = Self::filled(&figment, &contents)?;
+        let kept = config.files_of_keys().into_iter().chain(contents);
+        let kept: Contents = kept.collect();
+        if !kept.is_empty() {
+            let every = Duration::from_secs(config.secrets.renew_every_s);
+            let keeper = Keeper { layers: figment, contents: kept, every };
+            config.renewal = keeper.start().map_err(|error| ConfigError::Fetch(error.to_string()))?;
+        }
+        Ok(config)
+    }
+
+    /// The settings with the values that stand elsewhere.
+    pub fn filled(layers: &Figment, contents: &Contents) -> Result<Self, ConfigError> {
+        let form = |error| ConfigError::Form(Box::new(error));
+        let fetched = Fetched::new(&layers.find_value("").map_err(form)?, &defaults(), contents)?;
+        let config: Self = layers.clone().merge(fetched).extract().map_err(form)?;
+        config.validate()?;
+        Ok(config)
+    }
+
+    /// Files with our own certificates, which are renewed as secrets are.
+    fn files_of_keys(&self) -> Contents {
+        let (kafka, redis) = (&self.kafka, &self.redis);
+        let files = [
+            &*kafka.ca_file,
+            &kafka.certificate_file,
+            kafka.key_file.expose_secret(),
+            &redis.certificate_file,
+            redis.key_file.expose_secret(),
+        ];
+        let files = files.into_iter().filter(|file| !file.is_empty());
+        // What is wrong with one is said where it is used.
+        let read = |file: &str| Some((Place::File(file.into()), std::fs::read_to_string(file).ok()?.into()));
+        files.filter_map(read).collect()
+    }
+
+    /// Checks that whoever sent a command still waits when its record has
+    /// failed: only then is it decided again.
+    pub fn outcomes_come_in_time(&self) -> Result<(), ConfigError> {
+        let (timeout_ms, patience_ms) = (self.kafka.message_timeout_ms, self.writer.patience_ms);
+        let in_time = u64::from(timeout_ms) < patience_ms;
+        if in_time { Ok(()) } else { Err(ConfigError::Outlived(timeout_ms, patience_ms)) }
+    }
+}

@@ -1,0 +1,149 @@
+//! Whose the pages are, and where they send people on.
+
+use axum::http::Uri;
+use garde::Validate;
+use serde::Deserialize;
+
+/// What an address may be filled with.
+const OF_PAYMENTS: [&str; 7] = ["opening", "showing", "hold", "payment", "total", "currency", "language"];
+const OF_VISITS: [&str; 2] = ["opening", "language"];
+
+#[derive(Debug, Default, Clone, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Pages {
+    #[garde(custom(|url: &str, (): &()| template(url, &OF_PAYMENTS)))]
+    pub payment_url: String,
+    #[garde(custom(|url: &str, (): &()| template(url, &OF_VISITS)))]
+    pub continue_url: String,
+    /// Whose the pages are, as visitors read it.
+    #[garde(length(chars, max = 100))]
+    pub organiser: String,
+    #[garde(custom(hex_colour))]
+    pub colour: String,
+    /// The file of a picture.
+    #[garde(custom(picture))]
+    pub logo: String,
+    /// The folder of the npm package `qr`.
+    #[garde(custom(|folder: &str, (): &()| scripts_in(folder).map(drop).map_err(garde::Error::new)))]
+    pub qr_reader: String,
+}
+
+/// The pictures that browsers show, by how their files' names end.
+const PICTURES: [(&str, &str); 5] = [
+    ("svg", "image/svg+xml"),
+    ("png", "image/png"),
+    ("webp", "image/webp"),
+    ("jpg", "image/jpeg"),
+    ("jpeg", "image/jpeg"),
+];
+/// Everybody loads it, so it is small.
+const MAX_PICTURE_BYTES: usize = 200 * 1024;
+
+/// The scripts of the reader of QR codes in a folder, by their names; none without a folder.
+fn scripts_in(folder: &str) -> Result<Vec<(&'static str, String)>, String> {
+    let read = |name| match std::fs::read_to_string(format!("{folder}/{name}")) {
+        Ok(text) => Ok((name, text)),
+        Err(error) => Err(format!("expected the folder of the npm package `qr`; {folder}/{name}: {error}")),
+    };
+    ["decode.js", "index.js"].into_iter().filter(|_| !folder.is_empty()).map(read).collect()
+}
+
+impl Pages {
+    /// What doors read QR codes with. The settings were refused where it cannot be read.
+    pub fn qr_scripts(&self) -> Vec<(&'static str, String)> {
+        scripts_in(&self.qr_reader).unwrap_or_default()
+    }
+
+    /// The logo and its kind, where there is one.
+    pub fn logo(&self) -> Result<Option<(&'static str, Vec<u8>)>, String> {
+        if self.logo.is_empty() {
+            return Ok(None);
+        }
+        let end = self.logo.rsplit('.').next().unwrap_or_default().to_lowercase();
+        let kind = PICTURES.iter().find(|(known, _)| *known == end).map(|(_, kind)| *kind);
+        let kind = kind.ok_or("expected a file that ends in .svg, .png, .webp or .jpg")?;
+        let picture = std::fs::read(&self.logo).map_err(|error| format!("{}: {error}", self.logo))?;
+        if picture.len() > MAX_PICTURE_BYTES {
+            return Err(format!(
+                "{} has {} bytes, at most {MAX_PICTURE_BYTES} are sent",
+                self.logo,
+                picture.len()
+            ));
+        }
+        Ok(Some((kind, picture)))
+    }
+}
+
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "as garde calls it")]
+fn picture(path: &str, (): &()) -> garde::Result {
+    let pages = Pages { logo: path.to_owned(), ..Pages::default() };
+    pages.logo().map(|_| ()).map_err(garde::Error::new)
+}
+
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "as garde calls it")]
+fn hex_colour(colour: &str, (): &()) -> garde::Result {
+    let digits = colour.strip_prefix('#').unwrap_or_default();
+    let known = digits.len() == 6 && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
+    if colour.is_empty() || known { Ok(()) } else { Err(garde::Error::new("expected a colour like #00806b")) }
+}
+
+/// Passes go along in the fragment, so it is the pages' own; and nobody may read
+/// them on their way.
+fn template(url: &str, names: &[&str]) -> garde::Result {
+    if url.is_empty() {
+        return Ok(());
+    }
+    let mut filled = url.to_owned();
+    for name in names {
+        filled = filled.replace(&format!("{{{name}}}"), "x");
+    }
+    if filled.contains(['{', '}']) {
+        let known = names.iter().map(|name| format!("{{{name}}}")).collect::<Vec<_>>().join(", ");
+        return Err(garde::Error::new(format!("only {known} are filled in")));
+    }
+    let uri: Option<Uri> = filled.parse().ok().filter(|_| !filled.contains('#'));
+    let is_site = uri.is_some_and(|uri| {
+        let is_here = matches!(uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
+        uri.scheme_str() == Some("https") || uri.scheme_str() == Some("http") && is_here
+    });
+    let expected = "expected an address with https (http only for this machine), and without a `#`";
+    if is_site { Ok(()) } else { Err(garde::Error::new(expected)) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_logo_is_a_small_picture_or_refused_with_the_cause() {
+        let dir = tempfile::tempdir().unwrap();
+        let said = |name: &str, bytes: usize| {
+            let path = dir.path().join(name);
+            std::fs::write(&path, vec![0; bytes]).unwrap();
+            Pages { logo: path.display().to_string(), ..Pages::default() }.logo()
+        };
+        assert_eq!(said("logo.PNG", 3), Ok(Some(("image/png", vec![0; 3]))));
+        assert!(said("logo.pdf", 3).unwrap_err().contains(".svg"));
+        assert!(said("logo.svg", MAX_PICTURE_BYTES + 1).unwrap_err().contains("at most"));
+        let missing = Pages { logo: "nowhere.png".to_owned(), ..Pages::default() };
+        assert!(missing.logo().unwrap_err().contains("nowhere.png"));
+        assert_eq!(Pages::default().logo(), Ok(None));
+    }
+
+    #[test]
+    fn an_address_to_pay_at_is_a_site_that_is_told_of_the_hold() {
+        let said = |url: &str| template(url, &OF_PAYMENTS).map_err(|error| error.to_string());
+        assert_eq!(said(""), Ok(()));
+        assert_eq!(said("https://shop.example/pay?hold={hold}&sum={total}{currency}"), Ok(()));
+        assert_eq!(said("http://localhost:3000/{opening}/{hold}"), Ok(()));
+        for (wrong, why) in [
+            ("https://shop.example/{seat}", "{hold}"),
+            ("http://shop.example/{hold}", "https"),
+            ("https://shop.example/#{hold}", "without a `#`"),
+            ("/pay", "https"),
+            ("javascript:alert(1)", "https"),
+        ] {
+            assert!(said(wrong).unwrap_err().contains(why), "{wrong}");
+        }
+    }
+}

@@ -1,0 +1,182 @@
+//! Kafka, Redis and Postgres: where they are, and how they are reached.
+
+use std::collections::BTreeMap;
+
+use garde::Validate;
+use secrecy::SecretString;
+use serde::{Deserialize, Deserializer};
+
+/// A name that Kafka takes for a topic, and Redis in a key beside a hash tag.
+fn plain(name: &str, _: &()) -> garde::Result {
+    let allowed = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'_' | b'-');
+    if (1..=200).contains(&name.len()) && name.bytes().all(allowed) {
+        return Ok(());
+    }
+    Err(garde::Error::new("takes 1 to 200 of A-Z, a-z, 0-9, `.`, `_` and `-`"))
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Kafka {
+    #[garde(skip)]
+    pub brokers: String,
+    #[garde(skip)]
+    pub security: Security,
+    #[garde(skip)]
+    pub ca_file: String,
+    #[garde(skip)]
+    pub certificate_file: String,
+    #[garde(skip)]
+    pub key_file: SecretString,
+    #[garde(skip)]
+    pub mechanism: Mechanism,
+    #[garde(skip)]
+    pub username: SecretString,
+    #[garde(skip)]
+    pub password: SecretString,
+    #[garde(skip)]
+    pub token_endpoint: String,
+    #[garde(skip)]
+    pub client_id: String,
+    #[garde(skip)]
+    pub client_secret: SecretString,
+    #[garde(skip)]
+    pub scope: String,
+    #[garde(skip)]
+    pub region: String,
+    #[garde(custom(none_of_ours))]
+    pub options: Options,
+    #[garde(custom(plain))]
+    pub topic: String,
+    #[garde(custom(plain))]
+    pub dead_letter_topic: String,
+    #[garde(custom(plain))]
+    pub group: String,
+    #[garde(range(min = 0, max = 9))]
+    pub replication: i32,
+    #[garde(range(min = 1_000, max = 300_000))]
+    pub message_timeout_ms: u32,
+    #[garde(range(min = 1_000, max = 60_000))]
+    pub session_timeout_ms: u32,
+}
+
+/// Whether bytes to brokers are encrypted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Security {
+    Plaintext,
+    #[serde(alias = "ssl")]
+    Tls,
+}
+
+/// How we log in with brokers, by the names that Kafka has for it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+pub enum Mechanism {
+    #[serde(rename = "")]
+    None,
+    #[serde(rename = "PLAIN")]
+    Plain,
+    #[serde(rename = "SCRAM-SHA-256")]
+    ScramSha256,
+    #[serde(rename = "SCRAM-SHA-512")]
+    ScramSha512,
+    #[serde(rename = "OAUTHBEARER")]
+    OAuthBearer,
+    #[serde(rename = "AWS_MSK_IAM")]
+    AwsMskIam,
+}
+
+/// Options of librdkafka, by name. Some are secrets.
+#[derive(Debug)]
+pub struct Options(pub Vec<(String, SecretString)>);
+
+/// An option as people write it. Their names have dots, which are tables within
+/// tables where a name is not in quotes.
+#[derive(Deserialize)]
+#[serde(untagged)]
+enum Written {
+    Text(String),
+    Flag(bool),
+    Whole(i64),
+    Real(f64),
+    Table(BTreeMap<String, Written>),
+}
+
+impl Written {
+    fn add_to(self, options: &mut Vec<(String, SecretString)>, name: String) {
+        let text = match self {
+            Self::Text(text) => text,
+            Self::Flag(flag) => flag.to_string(),
+            Self::Whole(number) => number.to_string(),
+            Self::Real(number) => number.to_string(),
+            Self::Table(table) => {
+                return table
+                    .into_iter()
+                    .for_each(|(key, value)| value.add_to(options, format!("{name}.{key}")));
+            }
+        };
+        options.push((name, text.into()));
+    }
+}
+
+impl<'de> Deserialize<'de> for Options {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let written = BTreeMap::<String, Written>::deserialize(deserializer)?;
+        let mut options = Vec::new();
+        written.into_iter().for_each(|(name, value)| value.add_to(&mut options, name));
+        Ok(Self(options))
+    }
+}
+
+#[cfg(not(feature = "servers"))]
+fn none_of_ours(_: &Options, (): &()) -> garde::Result {
+    Ok(())
+}
+
+#[cfg(feature = "servers")]
+fn none_of_ours(options: &Options, (): &()) -> garde::Result {
+    let refused =
+        options.0.iter().find_map(|(name, _)| Some((name, usher_log::kafka::refused_option(name)?)));
+    match refused {
+        Some((name, why)) => Err(garde::Error::new(format!("`{name}` cannot be chosen: {why}"))),
+        None => Ok(()),
+    }
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Redis {
+    #[garde(skip)]
+    pub url: SecretString,
+    #[garde(skip)]
+    pub username: SecretString,
+    #[garde(skip)]
+    pub password: SecretString,
+    #[garde(skip)]
+    pub certificate_file: String,
+    #[garde(skip)]
+    pub key_file: SecretString,
+    #[garde(custom(plain))]
+    pub prefix: String,
+}
+
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Postgres {
+    #[garde(skip)]
+    pub url: SecretString,
+    #[garde(skip)]
+    pub username: SecretString,
+    #[garde(skip)]
+    pub password: SecretString,
+    #[garde(range(min = 2, max = 200))]
+    pub max_connections: u32,
+}
+
+/// Where secrets are that have another place than the settings.
+#[derive(Debug, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+pub struct Secrets {
+    #[garde(range(min = 1, max = 86_400))]
+    pub renew_every_s: u64,
+}

@@ -1,0 +1,110 @@
+use super::*;
+
+#[allow(clippy::result_large_err, reason = "the error is figment's")]
+fn load_with(variables: &[(&str, &str)]) -> Result<Config, String> {
+    let mut loaded = Err(String::new());
+    figment::Jail::expect_with(|jail| {
+        for (key, value) in variables {
+            jail.set_env(key, value);
+        }
+        loaded = Config::load(None).map_err(|error| error.to_string());
+        Ok(())
+    });
+    loaded
+}
+
+#[test]
+fn the_defaults_are_valid() {
+    assert_eq!(load_with(&[]).unwrap().log.partitions, 16);
+}
+
+#[test]
+fn the_environment_overrides_the_defaults() {
+    let config = load_with(&[("USHER_LOG__PARTITIONS", "4"), ("USHER_HTTP__LISTEN", "127.0.0.1:9000")]);
+    let config = config.unwrap();
+    assert_eq!(config.log.partitions, 4);
+    assert_eq!(config.http.listen, "127.0.0.1:9000");
+}
+
+#[test]
+fn an_unknown_key_is_an_error_that_names_it_and_those_there_are() {
+    let error = load_with(&[("USHER_HTTP__LISTNE", "x")]).unwrap_err();
+    assert!(error.starts_with("there is no setting `http.listne` in `USHER_` environment"), "{error}");
+    assert!(error.contains("there are: listen, advertise"), "{error}");
+    let error = load_with(&[("USHER_HTPP__LISTEN", "x")]).unwrap_err();
+    assert!(error.starts_with("there is no setting `htpp`"), "{error}");
+}
+
+#[test]
+#[allow(clippy::result_large_err, reason = "the error is figment's")]
+fn a_value_of_another_kind_is_an_error_that_names_it_and_where_it_stands() {
+    let mut said = String::new();
+    figment::Jail::expect_with(|jail| {
+        jail.create_file("usher.toml", "[log]\npartitions = \"many\"\n")?;
+        said = Config::load(Some(Path::new("usher.toml"))).unwrap_err().to_string();
+        Ok(())
+    });
+    assert!(said.starts_with("log.partitions: ") && said.contains("usher.toml"), "{said}");
+    assert_eq!(said.lines().count(), 1);
+}
+
+#[test]
+fn a_file_that_is_not_there_is_an_error_that_names_it() {
+    let error = Config::load(Some(Path::new("nowhere.toml"))).unwrap_err().to_string();
+    assert!(error.starts_with("nowhere.toml: "), "{error}");
+}
+
+#[test]
+#[allow(clippy::result_large_err, reason = "the error is figment's")]
+fn a_file_overrides_the_defaults_and_the_environment_the_file() {
+    figment::Jail::expect_with(|jail| {
+        jail.create_file("usher.toml", "[log]\npartitions = 4\n[query]\nafter_waiters = 7\n")?;
+        jail.set_env("USHER_LOG__PARTITIONS", "5");
+        let config = Config::load(Some(Path::new("usher.toml"))).unwrap();
+        assert_eq!((config.log.partitions, config.query.after_waiters), (5, 7));
+        Ok(())
+    });
+}
+
+#[test]
+fn a_value_out_of_bounds_is_an_error_that_names_it() {
+    let error = load_with(&[("USHER_LOG__PARTITIONS", "0")]).unwrap_err();
+    assert_eq!(error, "log.partitions: lower than 1");
+}
+
+#[test]
+fn a_record_fails_before_whoever_sent_it_has_gone() {
+    assert!(load_with(&[]).unwrap().outcomes_come_in_time().is_ok());
+    let late = load_with(&[("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "8000")]).unwrap();
+    let said = late.outcomes_come_in_time().unwrap_err().to_string();
+    assert!(said.contains("8000 is not below writer.patience_ms (8000)"), "{said}");
+    let both = [("USHER_KAFKA__MESSAGE_TIMEOUT_MS", "12000"), ("USHER_WRITER__PATIENCE_MS", "14000")];
+    assert!(load_with(&both).unwrap().outcomes_come_in_time().is_ok());
+}
+
+#[test]
+fn a_name_that_redis_or_kafka_would_read_otherwise_is_an_error() {
+    let error = load_with(&[("USHER_REDIS__PREFIX", "a{b}"), ("USHER_KAFKA__TOPIC", "")]).unwrap_err();
+    assert!(error.contains("redis.prefix: takes") && error.contains("kafka.topic: takes"), "{error}");
+}
+
+#[test]
+fn the_variables_of_the_test_stack_are_no_settings() {
+    assert!(load_with(&[("USHER_STACK", "x"), ("USHER_STACK_DIR", "y")]).is_ok());
+}
+
+#[test]
+fn a_receiver_of_webhooks_may_stand_in_the_environment() {
+    let receivers = "[{name = \"shop\", url = \"https://shop.example\", secrets = [\"whsec_a-secret\"]}]";
+    let config = load_with(&[("USHER_WEBHOOKS__RECEIVERS", receivers)]).unwrap();
+    assert_eq!(config.webhooks.receivers[0].url, "https://shop.example");
+    assert!(!format!("{config:?}").contains("a-secret"));
+    let error = load_with(&[("USHER_WEBHOOKS__RECEIVERS", "[{name = \"shop\", types = [\"seat.sold\"]}]")]);
+    assert!(error.unwrap_err().contains("seats.held"));
+}
+
+#[test]
+fn secrets_do_not_show_when_the_settings_are_printed() {
+    let config = load_with(&[("USHER_AUTH__OPERATOR_KEY", "an-operator-key-of-32-characters")]).unwrap();
+    assert!(!format!("{config:?}").contains("an-operator-key"));
+}

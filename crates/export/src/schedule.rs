@@ -1,0 +1,92 @@
+//! Exports on a schedule: the tables of all openings in which something happened.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+use tokio::time::{Instant, MissedTickBehavior, interval_at};
+use tokio_util::sync::CancellationToken;
+use tracing::{info, warn};
+use usher_audit_cli::{Failure, OfOpening};
+use usher_backup::logs::{Origin, Place, Reading};
+use usher_config::Config;
+use usher_events::ids::OpeningId;
+use usher_http::as_of::AsOf;
+
+use super::Options;
+
+/// Up to where each opening was exported, beside their folders.
+const EXPORTED: &str = "exported.json";
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+struct Exported(BTreeMap<OpeningId, AsOf>);
+
+/// Exports at the configured pace, until told to stop. What fails is tried again the
+/// next time; the views wait for nothing of it.
+pub async fn keep(config: Arc<Config>, stop: CancellationToken) {
+    let every = Duration::from_secs(config.export.every_h * 3_600);
+    let file = Path::new(&config.export.dir).join(EXPORTED);
+    // A projector that starts again in the middle of an evening has other work.
+    let ago = std::fs::metadata(&file).and_then(|file| file.modified()).ok().and_then(|at| at.elapsed().ok());
+    let first = ago.map_or(Duration::ZERO, |ago| every.saturating_sub(ago));
+    let mut turns = interval_at(Instant::now() + first, every);
+    turns.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    while stop.run_until_cancelled(turns.tick()).await.is_some() {
+        let exported = stop.run_until_cancelled(export(&config)).await;
+        match exported {
+            Some(Ok(openings)) => info!(openings, folder = config.export.dir, "exported"),
+            Some(Err(Failure::Asked(why) | Failure::Log(why))) => {
+                warn!(why, folder = config.export.dir, "export incomplete; retrying on the next run");
+            }
+            None => {}
+        }
+    }
+}
+
+/// Writes the tables of each opening that went on since the last time; how many did.
+async fn export(config: &Config) -> Result<usize, Failure> {
+    let folder = Path::new(&config.export.dir);
+    std::fs::create_dir_all(folder).map_err(Failure::asked)?;
+    let file = folder.join(EXPORTED);
+    let known = std::fs::read(&file).ok().and_then(|known| serde_json::from_slice(&known).ok());
+    let mut exported: Exported = known.unwrap_or_default();
+    let mut count = 0;
+    for (opening, ends) in ends(config).await? {
+        if exported.0.get(&opening) == Some(&ends) {
+            continue;
+        }
+        let (format, out) = (config.export.format, folder.join(opening.as_str()));
+        let of = OfOpening::before(Place::Kafka(None), ends.clone(), opening.clone());
+        super::write(config, &Options { of, format, out }).await?;
+        exported.0.insert(opening, ends);
+        note(&file, &exported)?;
+        count += 1;
+    }
+    // That it was looked, too.
+    note(&file, &exported)?;
+    Ok(count)
+}
+
+fn note(file: &Path, exported: &Exported) -> Result<(), Failure> {
+    let said = serde_json::to_vec_pretty(exported).map_err(Failure::asked)?;
+    std::fs::write(file, said).map_err(Failure::asked)
+}
+
+/// Where the last record of each opening ends.
+async fn ends(config: &Config) -> Result<BTreeMap<OpeningId, AsOf>, Failure> {
+    let origin = Origin::of(config, &Place::Kafka(None)).map_err(Failure::log)?;
+    let partitions = origin.partitions(config).map_err(Failure::log)?;
+    let from = (0..partitions).map(|partition| (partition, 0));
+    let mut reading = Reading::of(&origin, from).map_err(Failure::log)?;
+    let mut ends = BTreeMap::new();
+    while let Some(appended) = reading.source().more().await.map_err(Failure::log)? {
+        for stored in appended.records {
+            if let Some(opening) = stored.record.key {
+                ends.insert(opening, AsOf::one(appended.partition, stored.offset + 1));
+            }
+        }
+    }
+    Ok(ends)
+}

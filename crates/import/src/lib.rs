@@ -1,0 +1,177 @@
+//! `usher plan check`: what is wrong with a plan, and how its hall looks.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
+
+mod drawing;
+pub mod files;
+pub mod prices;
+mod svg;
+mod text;
+
+use std::fmt::Write as _;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use clap::{Args, Subcommand};
+use usher_text::terminal::{fail, say};
+
+use self::files::{File, Understood};
+use self::prices::Hints;
+
+/// Validate and preview seating plans.
+#[derive(Debug, Args)]
+pub struct PlanCommand {
+    #[command(subcommand)]
+    act: Act,
+}
+
+#[derive(Debug, Subcommand)]
+enum Act {
+    /// Validate a plan and list all errors, or preview its hall.
+    ///
+    /// Accepts the output of pretix's seating plan editor, or an object with `seating` and `details` as used to add
+    /// a plan to an opening. Exits with 1 if the plan is invalid.
+    Check {
+        /// Seating plan file (JSON).
+        file: PathBuf,
+        /// Also write an SVG drawing of the hall to this file.
+        #[arg(long, value_name = "FILE")]
+        svg: Option<PathBuf>,
+        #[command(flatten)]
+        pricing: Pricing,
+    },
+}
+
+#[derive(Debug, Default, Args)]
+struct Pricing {
+    /// Price table (CSV). Each row has a category or a seat, and an amount in major units: 50 is 50 euros.
+    #[arg(long, value_name = "FILE")]
+    prices: Option<PathBuf>,
+    #[command(flatten)]
+    hints: Hints,
+    /// Write the plan with its prices to this file, ready to add to an opening.
+    #[arg(long, value_name = "FILE")]
+    json: Option<PathBuf>,
+}
+
+impl PlanCommand {
+    pub fn run(&self) -> ExitCode {
+        let Act::Check { file, svg, pricing } = &self.act;
+        match check(file, svg.as_deref(), pricing) {
+            Ok(drawn) => say(&drawn),
+            Err(told) => fail(&told),
+        }
+    }
+}
+
+fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, String> {
+    let read = |file: &Path| std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()));
+    let write = |file: &Path, text| {
+        std::fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))
+    };
+    let table = pricing.prices.as_deref();
+    let Understood { plan, prices, unpriced, faults, .. } =
+        Understood::of(read(file)?, table.map(read).transpose()?.as_deref(), &pricing.hints);
+    let Some(plan) = plan.filter(|_| faults.is_empty()) else {
+        let named = table.filter(|_| faults.iter().all(|fault| fault.file == File::Prices)).unwrap_or(file);
+        let mut told =
+            format!("{}: {} wrong", named.display(), count(faults.len(), "thing is", "things are"));
+        for fault in faults {
+            let _ = write!(told, "\n  {}", text::plain(&fault.to_string()));
+        }
+        return Err(told);
+    };
+    if let Some(svg) = svg {
+        write(svg, svg::draw(&plan))?;
+    }
+    if let Some(json) = &pricing.json {
+        write(json, serde_json::to_string(&plan).map_err(|error| error.to_string())?)?;
+    }
+    let mut told = text::draw(&plan);
+    if table.is_some() {
+        let _ = writeln!(told, "\n{} from the table", count(prices.len(), "price", "prices"));
+        for line in prices {
+            let _ = writeln!(told, "  {}: {}", text::plain(&line.of.to_string()), line.price);
+        }
+        for category in unpriced {
+            let _ = writeln!(told, "  category `{}`: no price", text::plain(&category));
+        }
+    }
+    Ok(told)
+}
+
+fn count(count: usize, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}
+
+#[cfg(test)]
+mod tests {
+    use usher_events::plan::Plan;
+
+    use super::*;
+
+    /// A hall of two rows with an aisle, prices, kinds and a blocked seat.
+    pub(super) fn hall() -> Plan {
+        let seat = |row: &str, number: i32| {
+            serde_json::json!({
+                "seat_guid": format!("{row}{number}"), "seat_number": number.to_string(),
+                "category": if row == "A" { "Prime" } else { "<Std>" },
+                "position": {"x": f64::from(number + i32::from(number > 2)) * 25.0, "y": 0.0},
+            })
+        };
+        let row = |name: &str, y: i32| {
+            serde_json::json!({
+                "row_number": name, "position": {"x": 0, "y": y},
+                "seats": (1..=4).map(|number| seat(name, number)).collect::<Vec<_>>(),
+            })
+        };
+        let plan = serde_json::json!({
+            "seating": {
+                "name": "Hall 1 & 2",
+                "categories": [{"name": "Prime", "color": "#b45309"}, {"name": "<Std>", "color": "\"/>"}],
+                "zones": [{"name": "Floor", "position": {"x": 10, "y": 10}, "rows": [row("A", 0), row("B", 30)]}],
+                "size": {"width": 200, "height": 100},
+            },
+            "details": {
+                "kinds": {"A1": "wheelchair", "A2": "companion", "B4": "restricted_view"},
+                "blocked": {"B1": "pillar"},
+                "category_prices": {"Prime": {"amount": 27_000, "currency": "KRW"}},
+                "seat_prices": {"A4": {"amount": 30_000, "currency": "KRW"}},
+            },
+        });
+        Plan::read(&plan.to_string()).unwrap()
+    }
+
+    fn written(json: &str) -> tempfile::NamedTempFile {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(file.path(), json).unwrap();
+        file
+    }
+
+    #[test]
+    fn a_broken_plan_is_told_with_all_its_faults() {
+        let broken = r#"{"name": "x", "zones": [{"rows": [{"seats": [{"seat_guid": ""}, {}]}]}]}"#;
+        let told = check(written(broken).path(), None, &Pricing::default()).unwrap_err();
+        assert!(told.contains("2 things are wrong"), "{told}");
+        assert!(told.contains("\n  zones[0].rows[0].seats[0].seat_guid: "), "{told}");
+        assert!(told.contains("\n  zones[0].rows[0].seats[1]: missing field `seat_guid`"), "{told}");
+    }
+
+    #[test]
+    fn a_good_plan_is_drawn_in_text_and_as_a_picture() {
+        let plan = serde_json::to_string(&hall()).unwrap();
+        let picture = tempfile::NamedTempFile::new().unwrap();
+        let drawn = check(written(&plan).path(), Some(picture.path()), &Pricing::default()).unwrap();
+        assert!(drawn.contains("8 seats"), "{drawn}");
+        assert!(std::fs::read_to_string(picture.path()).unwrap().starts_with("<svg "));
+    }
+
+    #[test]
+    fn a_file_that_is_not_there_is_told_by_name() {
+        assert!(
+            check(Path::new("no-such-plan.json"), None, &Pricing::default())
+                .unwrap_err()
+                .starts_with("no-such-plan.json: ")
+        );
+    }
+}

@@ -1,0 +1,160 @@
+//! The register is a set that only grows. Copies of any age can therefore be merged in any
+//! order, and none brings a revoked key back.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use usher_events::event::{KeyAction, KeyChange, Signs};
+use usher_events::ids::{Hash, OpeningId};
+use usher_events::time::{Timestamp, rfc3339};
+use usher_http::auth::KeyConfig;
+use usher_http::key_ring::PublicKey;
+
+/// When, and by whose key.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, utoipa::ToSchema)]
+#[schema(as = KeyAct)]
+pub struct Act {
+    #[serde(with = "rfc3339")]
+    #[schema(value_type = String, format = DateTime)]
+    at: Timestamp,
+    by: String,
+}
+
+#[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(from = "Stored", into = "Stored")]
+pub struct Register(BTreeMap<KeyAction, Act>);
+
+impl Register {
+    pub fn record(&mut self, action: KeyAction, by: &str) {
+        self.add([KeyChange { at: Timestamp::now(), by: by.to_owned(), action }]);
+    }
+
+    pub fn add(&mut self, changes: impl IntoIterator<Item = KeyChange>) {
+        for KeyChange { at, by, action } in changes {
+            self.0.entry(action).or_insert(Act { at, by });
+        }
+    }
+
+    /// Revocations come first, so that no prefix has a revoked key as valid.
+    pub fn changes(&self) -> impl Iterator<Item = KeyChange> {
+        self.0.clone().into_iter().map(|(action, Act { at, by })| KeyChange { at, by, action })
+    }
+
+    pub fn includes(&self, other: &Self) -> bool {
+        other.0.keys().all(|action| self.0.contains_key(action))
+    }
+
+    /// The API keys that were created, oldest first, including revoked ones.
+    pub fn created(&self) -> Vec<(KeyConfig, &Act)> {
+        let keys = self.0.iter().filter_map(|(action, act)| {
+            let KeyAction::Created { name, role, sha256, prefixes } = action.clone() else { return None };
+            // A role that only a newer release knows grants nothing here.
+            let kind = serde_json::from_value(role.into()).ok()?;
+            Some((KeyConfig { name, kind, sha256, scopes: Vec::new(), prefixes }, act))
+        });
+        let mut keys: Vec<_> = keys.collect();
+        keys.sort_by_key(|(_, act)| act.at);
+        keys
+    }
+
+    /// By hash, so that a new key in the settings may reuse a name.
+    pub fn revoked(&self) -> BTreeMap<Hash, &Act> {
+        let revoked = self.0.iter().filter_map(|(action, act)| match action {
+            KeyAction::Revoked { sha256, .. } => Some((*sha256, act)),
+            _ => None,
+        });
+        revoked.collect()
+    }
+
+    /// The openings whose subject key an operator destroyed.
+    pub fn destroyed(&self) -> impl Iterator<Item = &OpeningId> {
+        self.0.keys().filter_map(|action| match action {
+            KeyAction::Destroyed { opening } => Some(opening),
+            _ => None,
+        })
+    }
+
+    pub fn publish(&mut self, signs: Signs, PublicKey { id, x }: PublicKey) {
+        self.record(KeyAction::Published { signs, id, public_key: x }, "usher");
+    }
+
+    pub fn has_removed(&self, key: &PublicKey) -> bool {
+        self.0.contains_key(&KeyAction::Removed { id: key.id.clone(), public_key: key.x.clone() })
+    }
+
+    /// The signing keys that were published and not removed.
+    pub fn verifying(&self, wanted: Signs) -> Vec<PublicKey> {
+        let published = self.0.keys().filter_map(|action| match action {
+            KeyAction::Published { signs, id, public_key } if *signs == wanted => {
+                Some(PublicKey { id: id.clone(), x: public_key.clone() })
+            }
+            _ => None,
+        });
+        published.filter(|key| !self.has_removed(key)).collect()
+    }
+}
+
+impl FromIterator<KeyChange> for Register {
+    fn from_iter<T: IntoIterator<Item = KeyChange>>(changes: T) -> Self {
+        let mut register = Self::default();
+        register.add(changes);
+        register
+    }
+}
+
+/// The stored form. Earlier releases read `made` and `withdrawn` during a rolling upgrade.
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+struct Stored {
+    made: Vec<Made>,
+    withdrawn: Vec<Withdrawn>,
+    other: Vec<KeyChange>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Made {
+    name: String,
+    kind: String,
+    sha256: Hash,
+    prefixes: Vec<String>,
+    act: Act,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Withdrawn {
+    #[serde(default)]
+    name: String,
+    sha256: Hash,
+    act: Act,
+}
+
+impl From<Stored> for Register {
+    fn from(stored: Stored) -> Self {
+        let mut register = Self::from_iter(stored.other);
+        for Made { name, kind, sha256, prefixes, act } in stored.made {
+            register.0.insert(KeyAction::Created { name, role: kind, sha256, prefixes }, act);
+        }
+        for Withdrawn { name, sha256, act } in stored.withdrawn {
+            register.0.insert(KeyAction::Revoked { name, sha256 }, act);
+        }
+        register
+    }
+}
+
+impl From<Register> for Stored {
+    fn from(register: Register) -> Self {
+        let mut stored = Self::default();
+        for (action, act) in register.0 {
+            match action {
+                KeyAction::Created { name, role, sha256, prefixes } => {
+                    stored.made.push(Made { name, kind: role, sha256, prefixes, act })
+                }
+                KeyAction::Revoked { name, sha256 } => stored.withdrawn.push(Withdrawn { name, sha256, act }),
+                KeyAction::Published { .. } | KeyAction::Removed { .. } | KeyAction::Destroyed { .. } => {
+                    stored.other.push(KeyChange { at: act.at, by: act.by, action })
+                }
+            }
+        }
+        stored
+    }
+}

@@ -1,0 +1,168 @@
+//! Where the register of keys is kept.
+
+use std::fs::File;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+
+use axum::http::StatusCode;
+use tracing::warn;
+use usher_http::problem::Problem;
+#[cfg(feature = "servers")]
+use usher_reach::database::Database;
+use usher_text::text_file;
+
+use super::register::Register;
+
+/// The register's name in a data directory.
+pub const FILE: &str = "keys.json";
+/// Locked while that file is changed.
+pub const LOCK_FILE: &str = "keys.lock";
+/// Postgres's `undefined_table`.
+#[cfg(feature = "servers")]
+const NO_TABLE: &str = "42P01";
+
+#[derive(Clone)]
+pub enum KeyStore {
+    /// Of `serve`.
+    Directory(PathBuf),
+    #[cfg(feature = "servers")]
+    Database(Database),
+    /// `command` may run without a database.
+    Nowhere,
+}
+
+#[cfg(feature = "servers")]
+impl From<Option<Database>> for KeyStore {
+    fn from(database: Option<Database>) -> Self {
+        database.map_or(Self::Nowhere, Self::Database)
+    }
+}
+
+/// Why the register cannot be read or written.
+#[derive(Debug, thiserror::Error)]
+pub enum Unavailable {
+    #[error("{FILE} in the data directory: {0}")]
+    File(#[from] io::Error),
+    #[cfg(feature = "servers")]
+    #[error("usher_staff.keys (`usher migrate` makes it): {0}")]
+    Database(#[from] sqlx::Error),
+    #[error("the register of keys ({FILE}, or usher_staff.keys) is damaged: {0}")]
+    Damaged(#[from] serde_json::Error),
+    #[error("the register of keys gave no answer in time")]
+    Silent(#[from] tokio::time::error::Elapsed),
+    #[error("every instance of `command` needs `postgres.url` for this")]
+    Nowhere,
+    #[error("the change is in force, but not in the log yet; retry until it is")]
+    NotLogged,
+}
+
+impl From<Unavailable> for Problem {
+    fn from(error: Unavailable) -> Self {
+        if matches!(error, Unavailable::Nowhere) {
+            return Self::new(StatusCode::CONFLICT, "keys-not-kept", "There is no place to keep keys")
+                .detail(error.to_string());
+        }
+        if matches!(error, Unavailable::NotLogged) {
+            return Self::unavailable("keys-unavailable", error.to_string());
+        }
+        warn!(%error, "keys cannot be listed, made or withdrawn");
+        Self::unavailable("keys-unavailable", "the register of keys cannot be reached now")
+    }
+}
+
+fn away(error: impl Into<Unavailable>) -> Unavailable {
+    error.into()
+}
+
+impl KeyStore {
+    pub fn in_directory(dir: &Path) -> Self {
+        Self::Directory(dir.to_owned())
+    }
+
+    /// `None` in a new store, which says nothing about revocations.
+    pub async fn read(&self) -> Result<Option<Register>, Unavailable> {
+        let json: Option<String> = match self {
+            Self::Directory(dir) => read_file(dir)?,
+            #[cfg(feature = "servers")]
+            Self::Database(database) => {
+                let reading = sqlx::query_scalar("SELECT register::text FROM usher_staff.keys");
+                match reading.fetch_optional(database).await {
+                    // A backup is made before the tables are brought up to date.
+                    Err(sqlx::Error::Database(error)) if error.code().as_deref() == Some(NO_TABLE) => None,
+                    read => read?,
+                }
+            }
+            Self::Nowhere => None,
+        };
+        Ok(json.as_deref().map(serde_json::from_str).transpose()?)
+    }
+
+    /// Changes it for good, or not at all.
+    pub(super) async fn change<E: From<Unavailable>>(
+        &self,
+        change: impl FnOnce(&mut Register) -> Result<(), E>,
+    ) -> Result<Register, E> {
+        let changed = |mut register| {
+            change(&mut register)?;
+            let json = serde_json::to_string_pretty(&register).map_err(away)?;
+            Ok::<_, E>((register, json))
+        };
+        match self {
+            Self::Directory(dir) => {
+                // `usher signing-keys` writes beside a running `serve`.
+                let lock = File::create(dir.join(LOCK_FILE)).map_err(away)?;
+                lock.lock().map_err(away)?;
+                let json = read_file(dir).map_err(away)?;
+                let (register, json) =
+                    changed(serde_json::from_str(json.as_deref().unwrap_or("{}")).map_err(away)?)?;
+                // Without an await: a request that is given up must not leave it written and not enforced.
+                text_file::replace(dir, FILE, &json).map_err(away)?;
+                Ok(register)
+            }
+            #[cfg(feature = "servers")]
+            Self::Database(database) => {
+                let mut transaction = database.begin().await.map_err(away)?;
+                // Makes the row or locks it.
+                let locking = sqlx::query_scalar(
+                    "INSERT INTO usher_staff.keys (register) VALUES ('{}')
+                     ON CONFLICT (is_the_one) DO UPDATE SET is_the_one = true RETURNING register::text",
+                );
+                let json: String = locking.fetch_one(&mut *transaction).await.map_err(away)?;
+                let (register, json) = changed(serde_json::from_str(&json).map_err(away)?)?;
+                let writing =
+                    sqlx::query("UPDATE usher_staff.keys SET register = $1::text::jsonb").bind(json);
+                writing.execute(&mut *transaction).await.map_err(away)?;
+                transaction.commit().await.map_err(away)?;
+                Ok(register)
+            }
+            Self::Nowhere => Err(Unavailable::Nowhere.into()),
+        }
+    }
+
+    /// The database's clock, in Unix milliseconds. `None` if no database responds.
+    pub async fn clock_ms(&self) -> Option<i64> {
+        match self {
+            #[cfg(feature = "servers")]
+            Self::Database(database) => {
+                let now = sqlx::query_scalar("SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint");
+                now.fetch_one(database).await.ok()
+            }
+            Self::Directory(_) | Self::Nowhere => None,
+        }
+    }
+
+    pub async fn merge(&self, other: &Register) -> Result<(), Unavailable> {
+        let adding = self.change(|register| {
+            register.add(other.changes());
+            Ok(())
+        });
+        adding.await.map(drop)
+    }
+}
+
+fn read_file(dir: &Path) -> io::Result<Option<String>> {
+    match std::fs::read_to_string(dir.join(FILE)) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+        read => read.map(Some),
+    }
+}

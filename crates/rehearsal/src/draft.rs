@@ -1,0 +1,75 @@
+//! An opening that is not scheduled yet, to be played as it is meant.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use serde_json::{Map, Value};
+use usher_events::plan::Seating;
+use usher_events::policy::Policy;
+use usher_events::time::Timestamp;
+
+/// The body that would schedule it, and what the visitors must know of it.
+#[derive(Debug, Clone)]
+pub struct Draft {
+    body: Map<String, Value>,
+    pub(super) policy: Policy,
+    pub(super) showings: Vec<String>,
+    /// Of all showings.
+    pub seats: u32,
+}
+
+/// The rest is judged by the usher that schedules it.
+#[derive(Deserialize)]
+struct Outline {
+    #[serde(default)]
+    policy: Policy,
+    plans: BTreeMap<String, Seating>,
+    showings: Vec<Showing>,
+}
+
+#[derive(Deserialize)]
+struct Showing {
+    showing: String,
+    plan: String,
+}
+
+impl Draft {
+    pub(super) fn read(file: &str) -> Result<Self, String> {
+        Self::parse(&usher_text::text_file::read(file.as_ref())?)
+    }
+
+    pub fn parse(json: &str) -> Result<Self, String> {
+        let body: Map<String, Value> = serde_json::from_str(json).map_err(|error| error.to_string())?;
+        let Outline { policy, plans, showings } =
+            Outline::deserialize(&body).map_err(|error| error.to_string())?;
+        let mut seats = 0;
+        for Showing { showing, plan } in &showings {
+            let hall =
+                plans.get(plan).ok_or_else(|| format!("the plan of showing `{showing}` is not there"))?;
+            seats += hall.seats().count();
+        }
+        if seats == 0 {
+            return Err("there is no showing with seats".to_owned());
+        }
+        let showings = showings.into_iter().map(|one| one.showing).collect();
+        Ok(Self { body, policy, showings, seats: u32::try_from(seats).unwrap_or(u32::MAX) })
+    }
+
+    /// The body with the rehearsal's times, and its `rules` above the draft's.
+    pub(super) fn staged(&self, opens_at: Timestamp, closes_at: Timestamp, rules: &Value) -> Value {
+        let mut body = self.body.clone();
+        let all = [body.get("policy"), Some(rules)].into_iter().flatten().filter_map(Value::as_object);
+        let mut policy: Map<String, Value> = all.flat_map(Map::clone).collect();
+        // Played visitors have no shop that vouches for them or names their seats, and book once.
+        for rule in ["join", "booking_names_seats", "books_again"] {
+            policy.remove(rule);
+        }
+        // These belong to the real evening's times.
+        body.remove("beacon");
+        body.remove("drains_at");
+        body.insert("policy".to_owned(), policy.into());
+        body.insert("opens_at".to_owned(), opens_at.to_rfc3339().into());
+        body.insert("closes_at".to_owned(), closes_at.to_rfc3339().into());
+        body.into()
+    }
+}

@@ -1,0 +1,106 @@
+//! Connections to Kafka, Redis and Postgres, with secrets that may rotate.
+
+mod brokers;
+mod tokens;
+
+use std::sync::Arc;
+
+use secrecy::{ExposeSecret, SecretString};
+use usher_command::claims::{PostgresKeys, SubjectKeyStore};
+use usher_config::{Config, ConfigError};
+use usher_keys::KeyStore;
+use usher_log::Log;
+use usher_log::kafka::KafkaLog;
+use usher_projector::checkpoints;
+use usher_projector::queue::redis::{self, RedisQueues};
+use usher_reach::database::{self, Database};
+use usher_reach::renewed::Renewed;
+use usher_reach::trust;
+
+pub use self::brokers::kafka;
+use crate::{RoleError, failed};
+
+/// The log in the configured topic.
+pub fn kafka_log(config: &Config) -> Result<Arc<dyn Log>, RoleError> {
+    Ok(Arc::new(KafkaLog::new(kafka(config)?).map_err(failed)?))
+}
+
+/// The key register in the configured database.
+pub fn key_store(config: &Config) -> Result<KeyStore, RoleError> {
+    postgres(config).map(KeyStore::Database)
+}
+
+/// The subject keys in the configured database.
+pub fn subject_keys(config: &Config) -> Result<Arc<dyn SubjectKeyStore>, RoleError> {
+    Ok(Arc::new(PostgresKeys::new(postgres(config)?)))
+}
+
+/// What `make` makes of the settings, now and whenever a secret in them is renewed.
+fn renewed<T: Send + Sync + 'static>(
+    config: &Config,
+    make: impl Fn(&Config) -> Result<T, RoleError> + Send + 'static,
+) -> Result<Renewed<T>, RoleError> {
+    let value = Renewed::new(make(config)?, config.renewal.renewals());
+    let renewing = value.clone();
+    config.renewal.follow(make, move |value| renewing.replace(value));
+    Ok(value)
+}
+
+/// How Redis is reached.
+pub fn redis_client(config: &Config) -> Result<Renewed<::redis::Client>, RoleError> {
+    renewed(config, |config| {
+        let redis = &config.redis;
+        if redis.url.expose_secret().is_empty() {
+            return Err(ConfigError::Missing("redis.url", "REDIS__URL").into());
+        }
+        let identity = identity("redis", &redis.certificate_file, &redis.key_file)?;
+        let login = redis::Login {
+            username: redis.username.expose_secret(),
+            password: redis.password.expose_secret(),
+            identity: identity.as_ref().map(|(certificate, key)| (&**certificate, key.expose_secret())),
+        };
+        redis::client_with(redis.url.expose_secret(), &login)
+            .map_err(|error| RoleError::Setting(format!("redis.url: {error}")))
+    })
+}
+
+/// Our own certificate and its key, if there is one.
+fn identity(
+    section: &str,
+    certificate: &str,
+    key: &SecretString,
+) -> Result<Option<(String, SecretString)>, RoleError> {
+    let read = |name: &str, place: &str| {
+        let wrong = |error| RoleError::Setting(format!("{section}.{name}: {error}"));
+        trust::read_pem(place).map_err(wrong)
+    };
+    match (certificate, key.expose_secret()) {
+        ("", "") => Ok(None),
+        ("", _) | (_, "") => Err(RoleError::Setting(format!(
+            "{section}.certificate_file and {section}.key_file are needed together"
+        ))),
+        (certificate, key) => {
+            Ok(Some((read("certificate_file", certificate)?, read("key_file", key)?.into())))
+        }
+    }
+}
+
+/// The queue views in Redis.
+pub fn queues(config: &Config) -> Result<RedisQueues, RoleError> {
+    RedisQueues::new(redis_client(config)?, &config.redis.prefix)
+        .map_err(|error| RoleError::Setting(format!("redis.url: {error}")))
+}
+
+/// The database.
+pub fn postgres(config: &Config) -> Result<Database, RoleError> {
+    let server = renewed(config, |config| {
+        let postgres = &config.postgres;
+        if postgres.url.expose_secret().is_empty() {
+            return Err(ConfigError::Missing("postgres.url", "POSTGRES__URL").into());
+        }
+        let (username, password) = (postgres.username.expose_secret(), postgres.password.expose_secret());
+        database::options(postgres.url.expose_secret(), username, password)
+            .map_err(|error| RoleError::Setting(format!("postgres.url: {error}")))
+    })?;
+    Ok(checkpoints::database(server, config.postgres.max_connections))
+}

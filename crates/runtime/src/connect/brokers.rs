@@ -1,0 +1,134 @@
+//! How Kafka's brokers are reached.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use secrecy::ExposeSecret;
+use tokio::sync::Notify;
+use usher_config as config;
+use usher_config::{Config, ConfigError, Kafka, Mechanism};
+use usher_log::kafka::{Access, HAS_TLS, KafkaConfig, Login, Security, Tls};
+use usher_reach::fetch::Fetcher;
+use usher_reach::renewed::Renewed;
+use usher_reach::token::ClientCredentials;
+use usher_reach::trust;
+
+use super::identity;
+use super::tokens::{self, Giver};
+use crate::RoleError;
+
+/// How Kafka is reached.
+pub fn kafka(config: &Config) -> Result<KafkaConfig, RoleError> {
+    let kafka = &config.kafka;
+    if kafka.brokers.is_empty() {
+        return Err(ConfigError::Missing("kafka.brokers", "KAFKA__BROKERS").into());
+    }
+    Ok(KafkaConfig {
+        topic: kafka.topic.clone(),
+        dead_letter_topic: kafka.dead_letter_topic.clone(),
+        partitions: config.log.partitions,
+        replicas: u32::try_from(kafka.replication).ok().filter(|replicas| *replicas > 0),
+        message_timeout: Duration::from_millis(kafka.message_timeout_ms.into()),
+        owners_group: kafka.group.clone(),
+        owners_session: Duration::from_millis(kafka.session_timeout_ms.into()),
+        security: security(config)?,
+        options: kafka.options.0.clone(),
+        ..KafkaConfig::new(&kafka.brokers)
+    })
+}
+
+fn wrong(what: impl Into<String>) -> RoleError {
+    RoleError::Setting(what.into())
+}
+
+/// What is shown to the brokers, and goes on being shown when it is renewed.
+fn security(config: &Config) -> Result<Security, RoleError> {
+    let (renewals, refused) = (config.renewal.renewals(), Arc::new(Notify::new()));
+    let asked = Arc::clone(&refused);
+    let security = Security::new(access(&config.kafka)?, move || {
+        renewals.ask();
+        asked.notify_one();
+    });
+    let renewing = security.clone();
+    config.renewal.follow(|config| access(&config.kafka), move |access| renewing.replace(access));
+    if let Some(giver) = giver(config)? {
+        tokio::spawn(tokens::keep(giver, security.clone(), refused));
+    }
+    Ok(security)
+}
+
+fn access(kafka: &Kafka) -> Result<Access, RoleError> {
+    let access = Access { tls: tls(kafka)?, login: login(kafka)? };
+    if !HAS_TLS && (access.tls.is_some() || access.login.is_some()) {
+        return Err(wrong(
+            "kafka.security and kafka.mechanism: this build speaks with brokers in clear and without a login; \
+             shipped builds do more, and so do those with `--features kafka-tls`",
+        ));
+    }
+    Ok(access)
+}
+
+fn tls(kafka: &Kafka) -> Result<Option<Tls>, RoleError> {
+    let identity = identity("kafka", &kafka.certificate_file, &kafka.key_file)?;
+    if kafka.security == config::Security::Plaintext {
+        if identity.is_some() || !kafka.ca_file.is_empty() {
+            return Err(wrong("kafka.security: certificates are for \"tls\""));
+        }
+        return Ok(None);
+    }
+    let authorities = match &*kafka.ca_file {
+        "" => trust::authorities_in_pem().to_owned(),
+        file => trust::read_pem(file).map_err(|error| wrong(format!("kafka.ca_file: {error}")))?,
+    };
+    Ok(Some(Tls { authorities, identity }))
+}
+
+fn login(kafka: &Kafka) -> Result<Option<Login>, RoleError> {
+    let mechanism = match kafka.mechanism {
+        Mechanism::None => {
+            let is_empty =
+                kafka.username.expose_secret().is_empty() && kafka.password.expose_secret().is_empty();
+            let why = "kafka.mechanism: needed to log in, e.g. \"SCRAM-SHA-512\"";
+            return if is_empty { Ok(None) } else { Err(wrong(why)) };
+        }
+        Mechanism::OAuthBearer | Mechanism::AwsMskIam => return Ok(Some(Login::Token)),
+        Mechanism::Plain => "PLAIN",
+        Mechanism::ScramSha256 => "SCRAM-SHA-256",
+        Mechanism::ScramSha512 => "SCRAM-SHA-512",
+    };
+    let (username, password) = (kafka.username.clone(), kafka.password.clone());
+    if username.expose_secret().is_empty() || password.expose_secret().is_empty() {
+        return Err(wrong(format!("kafka.username and kafka.password are needed for {mechanism}")));
+    }
+    Ok(Some(Login::Password { mechanism, username, password }))
+}
+
+/// Who gives tokens, if brokers want some.
+fn giver(config: &Config) -> Result<Option<Giver>, RoleError> {
+    match config.kafka.mechanism {
+        Mechanism::AwsMskIam => Ok(Some(Giver::Aws(config.kafka.region.clone()))),
+        Mechanism::OAuthBearer => {
+            let fetcher = Fetcher::new().map_err(|error| RoleError::Other(error.to_string()))?;
+            let client = Renewed::from(client(&config.kafka)?);
+            let renewing = client.clone();
+            let renewed = |config: &Config| self::client(&config.kafka);
+            config.renewal.follow(renewed, move |client| renewing.replace(client));
+            Ok(Some(Giver::Provider(Box::new(fetcher), client)))
+        }
+        _ => Ok(None),
+    }
+}
+
+/// Whom an identity provider gives tokens.
+fn client(kafka: &Kafka) -> Result<ClientCredentials, RoleError> {
+    let Kafka { token_endpoint, client_id, client_secret, scope, .. } = kafka;
+    if token_endpoint.is_empty() || client_id.is_empty() || client_secret.expose_secret().is_empty() {
+        return Err(wrong("kafka.token_endpoint, client_id and client_secret are needed for OAUTHBEARER"));
+    }
+    Ok(ClientCredentials {
+        endpoint: token_endpoint.clone(),
+        id: client_id.clone(),
+        secret: client_secret.clone(),
+        scope: scope.clone(),
+    })
+}

@@ -1,0 +1,74 @@
+//! Tokens that Kafka's brokers take for a password. Each is good for a while,
+//! so there is always a newer one.
+
+use std::sync::Arc;
+use std::time::{Duration, SystemTime};
+
+use tokio::sync::Notify;
+use tracing::{info, warn};
+use usher_log::kafka::{Security, Token};
+use usher_reach::aws::Aws;
+use usher_reach::fetch::Fetcher;
+use usher_reach::renewed::Renewed;
+use usher_reach::token::{self, ClientCredentials};
+
+/// The least time between two tokens, and the most after a failure.
+const LEAST: Duration = Duration::from_secs(1);
+const MOST_AFTER_FAILURE: Duration = Duration::from_secs(30);
+/// A token is replaced after this part of its life. Clients ask for another
+/// after four fifths.
+const USED_FOR: f64 = 0.6;
+
+/// Who gives tokens.
+pub(super) enum Giver {
+    /// An identity provider.
+    Provider(Box<Fetcher>, Renewed<ClientCredentials>),
+    /// The account at Amazon signs them, for a region.
+    Aws(String),
+}
+
+impl Giver {
+    async fn token(&self, aws: Option<&Aws>) -> Result<token::Token, String> {
+        match (self, aws) {
+            (Self::Aws(region), Some(aws)) => {
+                aws.kafka_token(region).await.map_err(|error| error.to_string())
+            }
+            (Self::Aws(_), None) => Err("there is no account".to_owned()),
+            (Self::Provider(fetcher, client), _) => {
+                client.get().token(fetcher).await.map_err(|error| error.to_string())
+            }
+        }
+    }
+}
+
+/// Shows tokens of `giver` to the brokers, for ever: a new one in time, and at
+/// once when one was `refused`.
+pub(super) async fn keep(giver: Giver, security: Security, refused: Arc<Notify>) {
+    let aws = match &giver {
+        Giver::Aws(_) => Some(Aws::new().await),
+        Giver::Provider(..) => None,
+    };
+    let mut failures = 0;
+    loop {
+        let pause = match giver.token(aws.as_ref()).await {
+            Ok(token::Token { value, principal, expires_at }) => {
+                if std::mem::take(&mut failures) > 0 {
+                    info!("Kafka token refresh has recovered");
+                }
+                let life = expires_at.duration_since(SystemTime::now()).unwrap_or_default();
+                security.show(Ok(Token { value, principal, expires_at }));
+                life.mul_f64(USED_FOR)
+            }
+            Err(why) => {
+                if failures == 0 {
+                    warn!(why, "failed to get a Kafka authentication token; retrying");
+                }
+                failures += 1;
+                security.show(Err(why));
+                LEAST.saturating_mul(1 << failures.min(10)).min(MOST_AFTER_FAILURE)
+            }
+        };
+        tokio::time::sleep(LEAST).await;
+        drop(tokio::time::timeout(pause.saturating_sub(LEAST), refused.notified()).await);
+    }
+}

@@ -1,0 +1,38 @@
+//! What the roles and the subcommands share: connections, key rings and the HTTP listener, all made
+//! from the settings.
+
+#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
+
+#[cfg_attr(not(feature = "servers"), path = "no_connect.rs")]
+pub mod connect;
+pub mod key_rings;
+pub mod listener;
+pub mod metrics;
+pub mod open_files;
+pub mod shutdown;
+
+/// Why a role or a subcommand failed.
+#[derive(Debug, thiserror::Error)]
+pub enum RoleError {
+    #[error("settings: {0}")]
+    Config(#[from] usher_config::ConfigError),
+    #[error("settings: {0}")]
+    Setting(String),
+    #[error(transparent)]
+    Io(#[from] std::io::Error),
+    #[error("the log: {0}; {1}")]
+    Log(usher_log::embedded::OpenError, &'static str),
+    #[error(transparent)]
+    Start(#[from] usher_command::writer::StartError),
+    #[error(
+        "this build has no Kafka, Redis or Postgres support: use the full build, `cargo build --release`"
+    )]
+    NoServers,
+    #[error("{0}")]
+    Other(String),
+}
+
+/// A failure whose message is all that the caller needs.
+pub fn failed(error: impl std::fmt::Display) -> RoleError {
+    RoleError::Other(error.to_string())
+}

@@ -1,0 +1,133 @@
+//! Listens for HTTP requests, and drains them at shutdown.
+
+use std::time::Duration;
+
+use axum::Router;
+use metrics_exporter_prometheus::PrometheusHandle;
+use tokio::net::TcpListener;
+use tracing::{info, warn};
+use usher_config::Config;
+use usher_http::origins::Origins;
+use usher_http::server::{self, Gate, Operations, Readiness};
+use utoipa::openapi::{License, OpenApi};
+
+use crate::shutdown::Shutdown;
+use crate::{RoleError, open_files};
+
+/// How long requests under way may take after the role was told to stop.
+const DRAIN: Duration = Duration::from_secs(10);
+/// How many connections may wait to be taken, if the system lets as many
+/// (`net.core.somaxconn`). By itself it is 128: who is beyond that in a crowd
+/// that comes at once is heard a second later.
+const CROWD: i32 = 4_096;
+/// A reader that takes nothing of what was sent for so long is gone: a phone
+/// out of reach says no farewell, and the system itself waits for a quarter of
+/// an hour.
+const GONE_AFTER_MS: u32 = 60_000;
+
+/// Where the role listens; the default differs by role.
+pub async fn listen(config: &Config, default_port: u16) -> Result<TcpListener, RoleError> {
+    let configured = config.http.listen.trim();
+    let address =
+        if configured.is_empty() { format!("127.0.0.1:{default_port}") } else { configured.to_owned() };
+    let listener = TcpListener::bind(&address).await.and_then(|listener| {
+        rustix::net::listen(&listener, CROWD)?;
+        // Its connections have it from the listener.
+        rustix::net::sockopt::set_tcp_user_timeout(&listener, GONE_AFTER_MS)?;
+        Ok(listener)
+    });
+    listener.map_err(|error| RoleError::Setting(format!("http.listen: {address}: {error}")))
+}
+
+/// Everything around the role's own routes.
+pub struct Surroundings {
+    pub readiness: Readiness,
+    pub gate: Gate,
+    pub metrics: PrometheusHandle,
+}
+
+/// Serves the role's routes until it is told to stop. From when it is told to
+/// leave it is not ready.
+pub async fn serve(
+    config: &Config,
+    listener: TcpListener,
+    routes: Router,
+    openapi: OpenApi,
+    surroundings: Surroundings,
+    shutdown: Shutdown,
+) -> Result<(), RoleError> {
+    let openapi = describe(openapi).to_json().map_err(|error| RoleError::Other(error.to_string()))?;
+    let Surroundings { readiness, gate, metrics } = surroundings;
+    let operations = Operations { readiness: readiness.clone(), metrics, openapi: openapi.into() };
+    let timeout = Duration::from_secs(config.http.timeout_s);
+    let origins = Origins::new(&config.http.allowed_origins);
+    let origins = origins.map_err(|error| RoleError::Setting(format!("http.allowed_origins: {error}")))?;
+    let router = server::layered(routes.merge(server::operations(operations)), timeout, gate, &origins);
+    info!(address = %listener.local_addr()?, "listening");
+    let Shutdown { leaving, stop } = shutdown;
+    let (left, stopped) = (readiness.clone(), stop.clone());
+    tokio::spawn(async move {
+        tokio::select! {
+            () = leaving.cancelled() => {}
+            () = stopped.cancelled() => {}
+        }
+        left.leave();
+    });
+    let draining = stop.clone().cancelled_owned();
+    let serving = server::serve_within(open_files::room(config), readiness, listener, router, draining);
+    tokio::select! {
+        served = serving => Ok(served?),
+        () = async { stop.cancelled().await; tokio::time::sleep(DRAIN).await } => {
+            warn!(waited_s = DRAIN.as_secs(), "aborting requests that are still in flight");
+            Ok(())
+        }
+    }
+}
+
+fn describe(mut openapi: OpenApi) -> OpenApi {
+    openapi.info.title = "usher".to_owned();
+    openapi.info.version = env!("CARGO_PKG_VERSION").to_owned();
+    openapi.info.description = Some(
+        "Queues and seats for ticket openings. Errors are RFC 9457 problem documents whose `type` is \
+         `urn:usher:problem:` followed by the name listed with each route. Visitors authenticate with their secret, \
+         and operators and merchants with an API key, both as `Authorization: Bearer`."
+            .to_owned(),
+    );
+    // Else there are those of a dependency.
+    openapi.info.contact = None;
+    let mut license = License::new("Apache-2.0");
+    license.identifier = Some("Apache-2.0".to_owned());
+    openapi.info.license = Some(license);
+    openapi
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn defaults() -> Config {
+        Config::load_alone(concat!(env!("CARGO_MANIFEST_DIR"), "/../../usher.default.toml").as_ref()).unwrap()
+    }
+
+    #[tokio::test]
+    async fn a_crowd_that_comes_at_once_is_heard_at_once() {
+        let mut config = defaults();
+        config.http.listen = "127.0.0.1:0".to_owned();
+        let listener = listen(&config, 0).await.unwrap();
+        let address = listener.local_addr().unwrap();
+        // Nobody is taken yet. Who finds no place to wait in asks again after a second.
+        let come = || std::net::TcpStream::connect_timeout(&address, Duration::from_millis(900));
+        let crowd: Result<Vec<_>, _> = std::iter::repeat_with(come).take(300).collect();
+        assert_eq!(crowd.unwrap().len(), 300);
+    }
+
+    #[tokio::test]
+    async fn who_is_gone_without_a_farewell_is_not_waited_for_long() {
+        let mut config = defaults();
+        config.http.listen = "127.0.0.1:0".to_owned();
+        let listener = listen(&config, 0).await.unwrap();
+        let _caller = std::net::TcpStream::connect(listener.local_addr().unwrap()).unwrap();
+        let (connection, _) = listener.accept().await.unwrap();
+        assert_eq!(rustix::net::sockopt::tcp_user_timeout(&connection).unwrap(), GONE_AFTER_MS);
+    }
+}
