@@ -6,10 +6,9 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 CI_TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/usher-ci
 
 step() {
-  local since=$SECONDS
+  local TIMEFORMAT='==> done after %0R s (CPU: %0U s user, %0S s system)'
   printf '\n==> %s\n' "$*"
-  "$@"
-  printf '==> done after %s s\n' $((SECONDS - since))
+  time "$@"
 }
 
 # Reports a check that needs an unreachable service. `.ci/run` repeats these at the end. With CI_STRICT set, it fails.
