@@ -25,7 +25,7 @@ use metrics_exporter_prometheus::PrometheusBuilder;
 use tokio_util::sync::CancellationToken;
 use tower::ServiceExt;
 use usher_http::auth::Keys;
-use usher_http::origins::Origins;
+use usher_http::cors::Cors;
 use usher_http::server::{Gate, layered, serve};
 use usher_log::simulated::SimulatedLog;
 use usher_projector::booking::memory::MemoryBookings;
@@ -144,7 +144,7 @@ async fn compare(what: &str, limit: Option<f64>, route: &str, routes: &Router, p
         ("routes", routes.clone(), paths.to_vec()),
         (
             "served",
-            layered(routes.clone(), Duration::from_secs(30), Gate::new(true), &Origins::default()),
+            layered(routes.clone(), Duration::from_secs(30), Gate::new(true), &Cors::default()),
             paths.to_vec(),
         ),
     ];

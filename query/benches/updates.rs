@@ -22,7 +22,7 @@ use usher_events::event::VisitorJoined;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::auth::Keys;
-use usher_http::origins::Origins;
+use usher_http::cors::Cors;
 use usher_http::server::{Gate, layered, serve};
 use usher_log::simulated::SimulatedLog;
 use usher_projector::booking::memory::MemoryBookings;
@@ -126,7 +126,7 @@ async fn serving(
         progress: Arc::new(Beside { log, stores: Vec::new() }),
     };
     let state = QueryState::new(readers, announcer.clone(), Keys::default(), config, stop.clone());
-    let routes = layered(router(state).0, Duration::from_secs(30), Gate::new(true), &Origins::default());
+    let routes = layered(router(state).0, Duration::from_secs(30), Gate::new(true), &Cors::default());
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     tokio::spawn(serve(listener, routes, stop.cancelled_owned()));

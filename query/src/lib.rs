@@ -8,7 +8,6 @@ mod breaker;
 mod cache;
 mod chance;
 mod console;
-mod description;
 mod draw;
 mod filling;
 mod flow;
@@ -18,6 +17,7 @@ mod holds;
 mod left;
 mod listing;
 mod lists;
+mod openapi;
 mod openings;
 mod pace;
 mod policy;
@@ -57,6 +57,6 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         .merge(updates::routes())
         .with_state(state)
         .split_for_parts();
-    description::complete(&mut openapi);
+    openapi::complete(&mut openapi);
     (router, openapi)
 }

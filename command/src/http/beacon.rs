@@ -14,7 +14,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::Operator;
-use super::description::OpeningAnswer;
+use super::openapi::OpeningAnswer;
 use super::{CommandState, Shared, answer};
 use crate::quicknet;
 

@@ -12,7 +12,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{BoxOffice, Customer, Payer, Seller};
-use super::description::{BookingAnswer, PaidBackAnswer};
+use super::openapi::{BookingAnswer, PaidBackAnswer};
 use super::{Shared, answer};
 use crate::writer::Reply;
 

@@ -13,7 +13,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::Door;
-use super::description::GuestsAnswer;
+use super::openapi::GuestsAnswer;
 use super::{Shared, door_codes, problems};
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {

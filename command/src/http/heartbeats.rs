@@ -16,7 +16,7 @@ use usher_opening::{Command, Refusal, Resource};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::description::HeardTogetherAnswer;
+use super::openapi::HeardTogetherAnswer;
 use super::{Shared, problems};
 use crate::presence::Here;
 use crate::writer::{Reply, Writers};

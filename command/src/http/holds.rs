@@ -13,7 +13,7 @@ use utoipa_axum::routes;
 
 use super::alternatives::Alternatives;
 use super::callers::{Extender, Holder};
-use super::description::HoldAnswer;
+use super::openapi::HoldAnswer;
 use super::tickets::Nothing;
 use super::{CommandState, Shared, answer};
 

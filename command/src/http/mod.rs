@@ -6,11 +6,11 @@ mod beacon;
 mod bookings;
 mod callers;
 mod check_ins;
-mod description;
 mod door_codes;
 mod forward;
 mod heartbeats;
 mod holds;
+mod openapi;
 mod openings;
 mod passes;
 mod payments;
@@ -137,7 +137,7 @@ fn routes() -> OpenApiRouter<Shared> {
 /// What the routes of commands say of themselves, for whoever does not have them.
 pub fn described() -> OpenApi {
     let mut openapi = routes().into_openapi();
-    description::complete(&mut openapi);
+    openapi::complete(&mut openapi);
     openapi
 }
 
@@ -145,7 +145,7 @@ pub fn described() -> OpenApi {
 /// other instances are passed on to them.
 pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, OpenApi) {
     let (router, mut openapi) = routes().with_state(Arc::new(state.clone())).split_for_parts();
-    description::complete(&mut openapi);
+    openapi::complete(&mut openapi);
     let rates = state.join_rates;
     // A layer costs something on each request: there are those that do something.
     // Joins are counted where they are decided: each once, whichever way it came.

@@ -21,7 +21,7 @@ use utoipa_axum::routes;
 
 use super::beacon::NamedBeacon;
 use super::callers::Operator;
-use super::description::{OpeningAnswer, PlanAnswer};
+use super::openapi::{OpeningAnswer, PlanAnswer};
 use super::{CommandState, Shared, answer, problems};
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {

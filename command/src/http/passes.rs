@@ -7,7 +7,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::Shared;
-use super::description::KeySetAnswer;
+use super::openapi::KeySetAnswer;
 
 /// How long a site may keep the keys. Whoever replaces a key waits longer
 /// than this between its steps.

@@ -10,7 +10,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{Buyer, Seller};
-use super::description::HoldAnswer;
+use super::openapi::HoldAnswer;
 use super::tickets::Nothing;
 use super::{Shared, answer};
 

@@ -10,14 +10,14 @@ use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
-use usher_http::receipt::{Place, ReceiptKeys};
+use usher_http::receipt::{QueuePosition, ReceiptKeys};
 use usher_opening::{Command, Resource};
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::Owner;
-use super::description::KeySetAnswer;
+use super::openapi::KeySetAnswer;
 use super::tickets::Nothing;
 use super::{CommandState, Shared, answer};
 use crate::writer::Reply;
@@ -72,7 +72,8 @@ async fn receipt(
         && let Resource::Receipt { ticket, state, number, seq, chain } = **resource
     {
         let as_of = AsOf::one(partition, *position);
-        let place = Place { opening: &opening, ticket, state, number, as_of: as_of.clone(), seq, chain };
+        let place =
+            QueuePosition { opening: &opening, ticket, state, number, as_of: as_of.clone(), seq, chain };
         let receipt = keys.sign(place, Timestamp::now())?;
         return answer::json(StatusCode::OK, &ReceiptAnswer { receipt, as_of });
     }

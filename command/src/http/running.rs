@@ -12,7 +12,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::Operator;
-use super::description::{AdmissionAnswer, OpeningAnswer};
+use super::openapi::{AdmissionAnswer, OpeningAnswer};
 use super::tickets::Nothing;
 use super::{Shared, answer};
 

@@ -13,7 +13,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{BoxOffice, Operator};
-use super::description::ShowingAnswer;
+use super::openapi::ShowingAnswer;
 use super::openings::{named, named_time};
 use super::{Shared, answer};
 

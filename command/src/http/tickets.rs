@@ -15,8 +15,8 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::Owner;
-use super::description::{EntryAnswer, PresenceAnswer, TicketAnswer};
 use super::heartbeats::{self, Heard};
+use super::openapi::{EntryAnswer, PresenceAnswer, TicketAnswer};
 use super::relay::Relay;
 use super::{CommandState, Shared, answer, problems};
 use crate::claims::StoreFault;

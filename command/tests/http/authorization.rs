@@ -31,7 +31,7 @@ fn asks_for(said: &Value) -> Vec<&str> {
 #[tokio::test]
 async fn only_joining_the_public_keys_and_what_brings_its_own_need_no_credentials() {
     let instance = Instance::new().await;
-    let routes = instance.description.operations();
+    let routes = instance.spec.operations();
     let open = routes.iter().filter(|(_, _, said)| asks_for(said).is_empty());
     let open: Vec<_> = open.map(|(path, method, _)| (*path, *method)).collect();
     let expected = [
@@ -48,7 +48,7 @@ async fn only_joining_the_public_keys_and_what_brings_its_own_need_no_credential
 async fn who_cannot_be_told_is_401_on_every_route_that_asks() {
     let instance = Instance::new().await;
     instance.open().await;
-    for (template, method, said) in instance.description.operations() {
+    for (template, method, said) in instance.spec.operations() {
         if asks_for(said).is_empty() {
             continue;
         }
@@ -69,7 +69,7 @@ async fn whose_credentials_are_for_something_else_is_403_on_every_route() {
     let instance = Instance::new().await;
     instance.open().await;
     let visitor = visitor('a').secret;
-    for (template, method, said) in instance.description.operations() {
+    for (template, method, said) in instance.spec.operations() {
         let asked = asks_for(said);
         if asked.is_empty() {
             continue;
@@ -91,7 +91,7 @@ async fn whose_credentials_are_for_something_else_is_403_on_every_route() {
 async fn a_secret_is_good_for_its_own_ticket_only() {
     let instance = Instance::new().await;
     let [a, b] = instance.inside(['a', 'b']).await;
-    for (template, method, said) in instance.description.operations() {
+    for (template, method, said) in instance.spec.operations() {
         if template.contains("{ticket}") && !asks_for(said).is_empty() {
             let call = call_of(template, method).by(&b.secret);
             instance.refused(call).await.problem(403, "forbidden");

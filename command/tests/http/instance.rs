@@ -16,8 +16,8 @@ use usher_command::draw_keys::DrawKeys;
 use usher_command::http::{CommandState, Forwarder, JoinRates, router};
 use usher_command::writer::{WriterConfig, WriterThreads, Writers};
 use usher_http::auth::{KeyConfig, KeyKind, Keys};
-use usher_http::description::check::Description;
-use usher_http::origins::Origins;
+use usher_http::cors::Cors;
+use usher_http::openapi::check::ApiSpec;
 use usher_http::pass::PassKeys;
 use usher_http::receipt::ReceiptKeys;
 use usher_http::server::{Gate, layered};
@@ -25,14 +25,14 @@ use usher_log::Log;
 use usher_log::embedded::EmbeddedLog;
 
 use crate::calls::{Answer, Call, MERCHANT, OPERATOR, OTHER_OPERATOR};
-use crate::description::check;
+use crate::openapi::check;
 
 pub(crate) const PARTITIONS: u32 = 4;
 
 /// Routes, writers and a log; all end when it is dropped.
 pub(crate) struct Instance {
     pub(crate) router: Router,
-    pub(crate) description: Description,
+    pub(crate) spec: ApiSpec,
     log: Arc<dyn Log>,
     writers: Option<WriterThreads>,
     _directory: Option<TempDir>,
@@ -113,8 +113,8 @@ impl Instance {
         };
         let (routes, openapi) = router(state, forwarder);
         Self {
-            router: layered(routes, Duration::from_secs(30), Gate::new(true), &Origins::default()),
-            description: Description::new(&openapi),
+            router: layered(routes, Duration::from_secs(30), Gate::new(true), &Cors::default()),
+            spec: ApiSpec::new(&openapi),
             log,
             writers: Some(writers),
             _directory: None,
@@ -145,7 +145,7 @@ impl Instance {
     pub(crate) async fn send(&self, call: &Call) -> Answer {
         let response = self.router.clone().oneshot(call.request()).await.unwrap();
         let answer = read(response).await;
-        check(&self.description, call, &answer);
+        check(&self.spec, call, &answer);
         answer
     }
 

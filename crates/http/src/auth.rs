@@ -113,7 +113,7 @@ struct Known {
     /// By operators, while usher runs.
     made: Vec<Arc<Key>>,
     /// Of either sort.
-    withdrawn: Vec<Hash>,
+    revoked: Vec<Hash>,
     /// While the revocations are unknown.
     is_suspended: bool,
 }
@@ -143,10 +143,10 @@ impl Keys {
     }
 
     /// From now on `made` are valid beside the configured keys, and of both none that is `withdrawn`.
-    pub fn amend(&self, made: impl Iterator<Item = KeyConfig>, withdrawn: Vec<Hash>) {
+    pub fn amend(&self, made: impl Iterator<Item = KeyConfig>, revoked: Vec<Hash>) {
         let made = made.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
         let mut known = self.keys.write().unwrap_or_else(PoisonError::into_inner);
-        (known.made, known.withdrawn, known.is_suspended) = (made, withdrawn, false);
+        (known.made, known.revoked, known.is_suspended) = (made, revoked, false);
     }
 
     /// Responds to every API key with 503 until [`Keys::amend`] says which are revoked.
@@ -195,7 +195,7 @@ impl Keys {
                 "this instance has not loaded the key revocations yet",
             ));
         }
-        Ok(found.filter(|_| !all.withdrawn.contains(&hash)))
+        Ok(found.filter(|_| !all.revoked.contains(&hash)))
     }
 
     /// Who calls, by the `Authorization` header. Nobody is anonymous; who

@@ -6,14 +6,15 @@
 pub mod as_of;
 pub mod auth;
 pub mod body;
-mod bounded;
 pub mod compressed;
-pub mod description;
+pub mod cors;
+mod deprecated;
 pub mod door_code;
 pub mod etag;
 pub mod key_ring;
+mod middleware;
+pub mod openapi;
 mod operations;
-pub mod origins;
 pub mod pass;
 pub mod peer;
 pub mod problem;
@@ -21,3 +22,8 @@ pub mod receipt;
 pub mod server;
 mod stall;
 mod times;
+
+#[allow(deprecated)]
+pub use crate::deprecated::description;
+#[allow(deprecated)]
+pub use crate::deprecated::origins;

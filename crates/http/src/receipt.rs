@@ -22,6 +22,9 @@ use crate::key_ring::{KeyRing, KeyRingError};
 use crate::pass::seconds;
 use crate::problem::Problem;
 
+#[allow(deprecated)]
+pub use crate::deprecated::Place;
+
 /// What its header calls it.
 const TYPE: &str = "usher-receipt+jwt";
 /// The longest text that is looked at as a receipt, in bytes; ours are a third of it.
@@ -52,7 +55,7 @@ pub struct Receipt {
 
 /// A place, as a receipt tells it.
 #[derive(Debug, Clone)]
-pub struct Place<'a> {
+pub struct QueuePosition<'a> {
     /// In which opening.
     pub opening: &'a OpeningId,
     /// Whose.
@@ -103,8 +106,8 @@ impl ReceiptKeys {
     }
 
     /// A receipt of `place`.
-    pub fn sign(&self, place: Place<'_>, now: Timestamp) -> Result<String, Problem> {
-        let Place { opening, ticket, state, number, as_of, seq, chain } = place;
+    pub fn sign(&self, place: QueuePosition<'_>, now: Timestamp) -> Result<String, Problem> {
+        let QueuePosition { opening, ticket, state, number, as_of, seq, chain } = place;
         let (iss, opening, iat) = (self.issuer.as_ref().to_owned(), opening.clone(), seconds(now));
         self.keys.sign(TYPE, &Receipt { iss, opening, ticket, state, number, as_of, seq, chain, iat })
     }
@@ -171,10 +174,18 @@ mod tests {
         OpeningId::new("concert").unwrap()
     }
 
-    fn place(opening: &OpeningId) -> Place<'_> {
+    fn place(opening: &OpeningId) -> QueuePosition<'_> {
         let (ticket, chain) = (Ticket([7; 32]), Hash([9; 32]));
         let as_of = AsOf::one(3, 1_042);
-        Place { opening, ticket, state: TicketState::Waiting, number: Some(12), as_of, seq: 901, chain }
+        QueuePosition {
+            opening,
+            ticket,
+            state: TicketState::Waiting,
+            number: Some(12),
+            as_of,
+            seq: 901,
+            chain,
+        }
     }
 
     fn published(keys: &ReceiptKeys) -> JwkSet {

@@ -1,9 +1,9 @@
 //! What is around all routes, and serving.
 
-mod doors;
+mod acceptor;
+mod connection;
+mod connection_limit;
 mod gate;
-mod room;
-mod visit;
 
 use std::future::Future;
 use std::time::Duration;
@@ -13,26 +13,28 @@ use axum::http::StatusCode;
 
 use tower::util::option_layer;
 
-use crate::bounded::Around;
+use crate::cors::{self, Cors};
+#[allow(deprecated)]
+pub use crate::deprecated::Room;
+use crate::middleware::MiddlewareLayer;
 pub use crate::operations::{Operations, Readiness, operations};
-use crate::origins::{self, Origins};
 use crate::problem::Problem;
-use doors::Doors;
+use acceptor::Acceptor;
+use connection::MakeConnection;
+pub use connection_limit::ConnectionLimit;
 pub use gate::Gate;
-pub use room::Room;
-use visit::Visits;
 
 /// Puts around all routes: the gate, the longest that an answer may take up to
 /// its head, request ids, measurements, and problems instead of bare errors.
 /// Pages of other sites may use them as `origins` says.
-pub fn layered(router: Router, timeout: Duration, gate: Gate, origins: &Origins) -> Router {
+pub fn layered(router: Router, timeout: Duration, gate: Gate, origins: &Cors) -> Router {
     router
         .fallback(|| async { Problem::not_found("there is no such route") })
         .method_not_allowed_fallback(|| async {
             Problem::new(StatusCode::METHOD_NOT_ALLOWED, "method-not-allowed", "Method not allowed")
         })
         // One layer for the router, since each costs an allocation for a request.
-        .layer((origins::public(), option_layer(origins.layer()), Around::new(timeout, gate)))
+        .layer((cors::public(), option_layer(origins.layer()), MiddlewareLayer::new(timeout, gate)))
 }
 
 /// Serves `router` until `stop` is done, then finishes what is under way.
@@ -41,21 +43,21 @@ pub async fn serve(
     router: Router,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> std::io::Result<()> {
-    serve_within(Room::default(), Readiness::default(), listener, router, stop).await
+    serve_within(ConnectionLimit::default(), Readiness::default(), listener, router, stop).await
 }
 
 /// The same where there is so much room for connections: who comes when it is
 /// used up is refused at once, which `readiness` tells. A connection on which
 /// nothing moves is given up.
 pub async fn serve_within(
-    room: Room,
+    connection_limit: ConnectionLimit,
     readiness: Readiness,
     listener: tokio::net::TcpListener,
     router: Router,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> std::io::Result<()> {
-    let doors = Doors::new(listener, room, readiness.clone());
-    axum::serve(doors, Visits::new(router, readiness)).with_graceful_shutdown(stop).await
+    let acceptor = Acceptor::new(listener, connection_limit, readiness.clone());
+    axum::serve(acceptor, MakeConnection::new(router, readiness)).with_graceful_shutdown(stop).await
 }
 
 #[cfg(test)]
@@ -69,7 +71,7 @@ mod tests {
     use tower::ServiceExt;
 
     use super::*;
-    use crate::bounded::REQUEST_ID;
+    use crate::middleware::REQUEST_ID;
     use crate::peer::Peer;
 
     const TIMEOUT: Duration = Duration::from_secs(30);
@@ -84,7 +86,7 @@ mod tests {
             .route("/things/{thing}", get(|| async { "a thing" }))
             .route("/never", get(never))
             .route("/panics", get(panicking));
-        layered(router, TIMEOUT, Gate::new(true), &Origins::default())
+        layered(router, TIMEOUT, Gate::new(true), &Cors::default())
     }
 
     async fn send(request: Request<Body>) -> Response {
@@ -128,7 +130,7 @@ mod tests {
         let gate = Gate::new(false);
         let inside = || async { "inside" };
         let router = Router::new().route("/v1/things", get(inside)).route("/health/live", get(inside));
-        let router = layered(router, TIMEOUT, gate.clone(), &Origins::default());
+        let router = layered(router, TIMEOUT, gate.clone(), &Cors::default());
         let asked = |uri| router.clone().oneshot(Request::get(uri).body(Body::empty()).unwrap());
         let closed = asked("/v1/things").await.unwrap();
         assert!(closed.headers().contains_key(header::RETRY_AFTER));
@@ -197,8 +199,7 @@ mod tests {
     async fn a_handler_knows_who_is_at_the_other_end() {
         use axum::extract::ConnectInfo;
         let who = |ConnectInfo(Peer(address)): ConnectInfo<Peer>| async move { address.to_string() };
-        let router =
-            layered(Router::new().route("/", get(who)), TIMEOUT, Gate::new(true), &Origins::default());
+        let router = layered(Router::new().route("/", get(who)), TIMEOUT, Gate::new(true), &Cors::default());
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
         tokio::spawn(serve(listener, router, std::future::pending()));
@@ -206,20 +207,26 @@ mod tests {
     }
 
     /// Serves a page and a command where there is so much room.
-    async fn serving(room: Room) -> std::net::SocketAddr {
+    async fn serving(connection_limit: ConnectionLimit) -> std::net::SocketAddr {
         let router = Router::new()
             .route("/", get(|| async { "a page" }).put(|| async { "done" }))
             .route("/health/live", get(|| async { "live" }));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
-        let router = layered(router, TIMEOUT, Gate::new(true), &Origins::default());
-        tokio::spawn(serve_within(room, Readiness::default(), listener, router, std::future::pending()));
+        let router = layered(router, TIMEOUT, Gate::new(true), &Cors::default());
+        tokio::spawn(serve_within(
+            connection_limit,
+            Readiness::default(),
+            listener,
+            router,
+            std::future::pending(),
+        ));
         address
     }
 
     #[tokio::test]
     async fn with_little_room_health_and_commands_are_answered_and_all_else_is_refused() {
-        let address = serving(Room { stay: 0, any: u64::MAX }).await;
+        let address = serving(ConnectionLimit { stay: 0, any: u64::MAX }).await;
         for (request, status, body) in [
             ("GET /health/live", "200 OK", "live"),
             ("PUT /", "200 OK", "done"),
@@ -234,7 +241,7 @@ mod tests {
 
     #[tokio::test]
     async fn without_room_who_comes_is_told_so_before_they_have_said_a_word() {
-        let answer = told(serving(Room { stay: 0, any: 0 }).await, "").await;
+        let answer = told(serving(ConnectionLimit { stay: 0, any: 0 }).await, "").await;
         let (head, body) = answer.split_once("\r\n\r\n").unwrap();
         assert!(head.starts_with("HTTP/1.1 503 Service Unavailable\r\n"), "{head}");
         assert!(head.contains("retry-after: ") && head.contains("connection: close"), "{head}");
@@ -249,9 +256,9 @@ mod tests {
         let (listener, readiness) =
             (tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap(), Readiness::default());
         let address = listener.local_addr().unwrap();
-        let router = layered(router, TIMEOUT, Gate::new(true), &Origins::default());
+        let router = layered(router, TIMEOUT, Gate::new(true), &Cors::default());
         tokio::spawn(serve_within(
-            Room::default(),
+            ConnectionLimit::default(),
             readiness.clone(),
             listener,
             router,
@@ -276,7 +283,7 @@ mod tests {
             "finished"
         };
         let router =
-            layered(Router::new().route("/", get(handler)), TIMEOUT, Gate::new(true), &Origins::default());
+            layered(Router::new().route("/", get(handler)), TIMEOUT, Gate::new(true), &Cors::default());
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
         let stop = std::sync::Arc::new(tokio::sync::Notify::new());

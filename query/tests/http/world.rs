@@ -16,8 +16,8 @@ use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_http::as_of::AsOf;
 use usher_http::auth::{KeyConfig, KeyKind, Keys, Scope};
-use usher_http::description::check::{Answered, Description};
-use usher_http::origins::Origins;
+use usher_http::cors::Cors;
+use usher_http::openapi::check::{Answered, ApiSpec};
 use usher_http::server::{Gate, layered};
 use usher_log::partition::partition_of;
 use usher_log::record::{Headers, Record, Value};
@@ -42,7 +42,7 @@ pub(crate) const PREMIERE: &str = "/v1/openings/premiere";
 /// Both views, the routes over them, and how far the log is.
 pub(crate) struct World {
     pub(crate) router: Router,
-    pub(crate) description: Description,
+    pub(crate) spec: ApiSpec,
     pub(crate) announcer: Announcer,
     /// Told when the instance ends.
     pub(crate) stop: CancellationToken,
@@ -95,11 +95,11 @@ impl World {
         let state = QueryState::new(readers, announcer.clone(), keys(), config, stop.clone());
         let (routes, openapi) = router(state);
         let checkpoints = Mutex::new(vec![[Checkpoint::default(); 2]; PARTITIONS as usize]);
-        let (router, description) = (
-            layered(routes, Duration::from_secs(60), Gate::new(true), &Origins::default()),
-            Description::new(&openapi),
+        let (router, spec) = (
+            layered(routes, Duration::from_secs(60), Gate::new(true), &Cors::default()),
+            ApiSpec::new(&openapi),
         );
-        Self { router, description, announcer, stop, log, told, queues, bookings, checkpoints }
+        Self { router, spec, announcer, stop, log, told, queues, bookings, checkpoints }
     }
 
     /// One in which this happened to the premiere.
@@ -208,7 +208,7 @@ impl World {
             media_type: answer.header(header::CONTENT_TYPE.as_str()).split(';').next().unwrap(),
             body: &answer.body,
         };
-        self.description.check(&answered).unwrap_or_else(|fault| panic!("{fault}"));
+        self.spec.check(&answered).unwrap_or_else(|fault| panic!("{fault}"));
     }
 
     /// The answer to a question after which the view has `after`.

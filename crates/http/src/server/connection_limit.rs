@@ -13,6 +13,9 @@ use tracing::{info, warn};
 
 use crate::operations::Readiness;
 
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_http::server::room";
+
 /// How many connections may come for something short when the others are all
 /// taken. Each is open for as long as one answer takes.
 const SHORT: u64 = 64;
@@ -24,14 +27,14 @@ const CALM: Duration = Duration::from_secs(5);
 
 /// How many files this process may open for connections.
 #[derive(Debug, Clone, Copy)]
-pub struct Room {
+pub struct ConnectionLimit {
     /// Connections with lower numbers may stay.
     pub(super) stay: u64,
     /// Those with lower numbers than this are there for something short.
     pub(super) any: u64,
 }
 
-impl Default for Room {
+impl Default for ConnectionLimit {
     /// As much as anybody could want.
     fn default() -> Self {
         Self::new(u64::MAX, 0)
@@ -49,7 +52,7 @@ pub(super) enum Stay {
     None,
 }
 
-impl Room {
+impl ConnectionLimit {
     /// What a limit of open files leaves for connections, if the process needs
     /// `own` files more than it has now. None of them get all of a small limit.
     pub fn new(limit: u64, own: u64) -> Self {
@@ -91,7 +94,7 @@ impl Crowd {
         if self.last.replace(Instant::now()).is_some() {
             return;
         }
-        warn!(why, "connection limit reached; accepting only health checks and commands");
+        warn!(target: LOG_TARGET, why, "connection limit reached; accepting only health checks and commands");
         // Whoever is connected goes on, and so do commands: a process that was
         // not ready would lose them, and its crowd would fill the next one.
         self.readiness
@@ -107,11 +110,12 @@ impl Crowd {
     }
 
     /// Looks whether there is room again beside what is open.
-    pub(super) fn look(&mut self, room: Room, open: &impl AsFd) {
-        let free = open.as_fd().try_clone_to_owned().is_ok_and(|probe| room.stay(&probe) == Stay::Long);
+    pub(super) fn look(&mut self, connection_limit: ConnectionLimit, open: &impl AsFd) {
+        let free =
+            open.as_fd().try_clone_to_owned().is_ok_and(|probe| connection_limit.stay(&probe) == Stay::Long);
         if free {
             self.last = None;
-            info!("accepting connections again");
+            info!(target: LOG_TARGET, "accepting connections again");
             self.readiness.set(PART, Ok(()));
         } else {
             self.last = Some(Instant::now());
@@ -133,8 +137,8 @@ mod tests {
         for (limit, own, stay, any) in
             [(20_000, 96, 19_840, 19_904), (1_024, 96, 864, 928), (300, 200, 163, 200)]
         {
-            let room = Room::new(limit, own);
-            assert_eq!((room.stay, room.any), (stay, any), "{limit}");
+            let connection_limit = ConnectionLimit::new(limit, own);
+            assert_eq!((connection_limit.stay, connection_limit.any), (stay, any), "{limit}");
         }
     }
 
@@ -159,11 +163,11 @@ mod tests {
         crowd.may_be_over().await;
         assert_eq!(begun.elapsed().as_secs(), 8);
 
-        crowd.look(Room { stay: 0, any: 0 }, &open);
+        crowd.look(ConnectionLimit { stay: 0, any: 0 }, &open);
         let full = said(&readiness).await;
         assert!(full.starts_with(r#"{"ready":true"#) && full.contains("it is full"), "{full}");
         crowd.may_be_over().await;
-        crowd.look(Room::default(), &open);
+        crowd.look(ConnectionLimit::default(), &open);
         assert_eq!(said(&readiness).await, r#"{"ready":true,"parts":{"connections":null}}"#);
         let long = Duration::from_secs(3_600);
         assert!(tokio::time::timeout(long, crowd.may_be_over()).await.is_err(), "there is none");

@@ -8,7 +8,7 @@ use crate::world::World;
 #[tokio::test]
 async fn every_query_of_the_interface_has_its_route() {
     let world = World::new();
-    let routes = world.description.operations();
+    let routes = world.spec.operations();
     assert!(routes.iter().all(|(_, method, _)| *method == "get"), "queries change nothing");
     let routes: BTreeSet<&str> = routes.iter().map(|(path, _, _)| *path).collect();
     let expected = BTreeSet::from([
@@ -44,12 +44,12 @@ async fn every_query_of_the_interface_has_its_route() {
 #[tokio::test]
 async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
     let world = World::new();
-    for (path, _, said) in world.description.operations() {
+    for (path, _, said) in world.spec.operations() {
         for (status, response) in said["responses"].as_object().unwrap() {
             let what = format!("{path} {status}: {response}");
             if status == "200" {
                 let content = response["content"].as_object().unwrap();
-                let shows = |schema| world.description.schema(schema)["type"].is_string();
+                let shows = |schema| world.spec.schema(schema)["type"].is_string();
                 assert!(content.values().all(|content| shows(&content["schema"])), "{what}");
             } else if status.starts_with(['4', '5']) {
                 let schema = &response["content"]["application/problem+json"]["schema"];
@@ -63,7 +63,7 @@ async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
 #[tokio::test]
 async fn every_answer_has_an_example() {
     let world = World::new();
-    let schemas = world.description.document()["components"]["schemas"].as_object().unwrap();
+    let schemas = world.spec.document()["components"]["schemas"].as_object().unwrap();
     // What is made of others has its own fields in one of its parts.
     let parts = schemas.iter().flat_map(|(name, schema)| {
         let parts = schema["allOf"].as_array().map_or(std::slice::from_ref(schema), Vec::as_slice);

@@ -9,7 +9,7 @@ use crate::problem::TYPE_PREFIX;
 
 /// What routes say of themselves.
 #[derive(Debug, Clone)]
-pub struct Description {
+pub struct ApiSpec {
     document: Value,
 }
 
@@ -31,7 +31,7 @@ pub struct Answered<'a> {
     pub body: &'a Value,
 }
 
-impl Description {
+impl ApiSpec {
     /// Of the routes that `openapi` describes.
     pub fn new(openapi: &OpenApi) -> Self {
         Self { document: serde_json::to_value(openapi).unwrap_or_default() }
@@ -176,8 +176,8 @@ mod tests {
 
     use super::*;
 
-    fn description() -> Description {
-        Description {
+    fn description() -> ApiSpec {
+        ApiSpec {
             document: json!({
                 "paths": {"/v1/things/{thing}": {"get": {"responses": {
                     "200": {"description": "", "content": {"application/json": {"schema": {"$ref": "#/s/Thing"}}}},

@@ -9,7 +9,7 @@ use axum::response::IntoResponse;
 use axum::serve::Listener;
 use tokio::net::{TcpListener, TcpStream};
 
-use super::room::{Crowd, Room, Stay};
+use super::connection_limit::{ConnectionLimit, Crowd, Stay};
 use crate::operations::Readiness;
 use crate::problem::Problem;
 use crate::stall::Impatient;
@@ -23,20 +23,24 @@ const FULL: &str = "the limit of open files is reached; raise it (`ulimit -Hn`, 
 
 /// Takes connections as long as there is room for them.
 #[derive(Debug)]
-pub(super) struct Doors {
+pub(super) struct Acceptor {
     listener: TcpListener,
-    room: Room,
+    connection_limit: ConnectionLimit,
     crowd: Crowd,
 }
 
-impl Doors {
-    pub(super) fn new(listener: TcpListener, room: Room, readiness: Readiness) -> Self {
-        Self { listener, room, crowd: Crowd::new(readiness) }
+impl Acceptor {
+    pub(super) fn new(
+        listener: TcpListener,
+        connection_limit: ConnectionLimit,
+        readiness: Readiness,
+    ) -> Self {
+        Self { listener, connection_limit, crowd: Crowd::new(readiness) }
     }
 
     /// Takes this one, unless there is no room for it.
     fn take(&mut self, stream: TcpStream) -> Option<Impatient<TcpStream>> {
-        let stay = self.room.stay(&stream);
+        let stay = self.connection_limit.stay(&stream);
         if stay != Stay::Long {
             self.crowd.has_come(FULL);
         }
@@ -51,7 +55,7 @@ impl Doors {
     }
 }
 
-impl Listener for Doors {
+impl Listener for Acceptor {
     type Io = Impatient<TcpStream>;
     type Addr = SocketAddr;
 
@@ -60,7 +64,7 @@ impl Listener for Doors {
             let accepted = tokio::select! {
                 accepted = self.listener.accept() => accepted,
                 () = self.crowd.may_be_over() => {
-                    self.crowd.look(self.room, &self.listener);
+                    self.crowd.look(self.connection_limit, &self.listener);
                     continue;
                 }
             };
@@ -91,7 +95,7 @@ fn has_gone(error: &io::Error) -> bool {
 }
 
 /// What is said where there is no room.
-pub(super) fn no_room() -> Problem {
+pub(super) fn too_many_connections() -> Problem {
     metrics::counter!("usher_connections_refused_total").increment(1);
     Problem::unavailable("too-many-connections", "no more connections are taken here; come again")
         .retry_after(COME_AGAIN)
@@ -99,7 +103,7 @@ pub(super) fn no_room() -> Problem {
 
 /// Answers without having heard what is wanted, and ends the connection.
 fn send_away(stream: TcpStream) -> io::Result<()> {
-    let problem = no_room();
+    let problem = too_many_connections();
     let body = serde_json::to_string(&problem)?;
     let answer = problem.into_response();
     let mut text =

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use usher_events::ids::REASON_CHARS;
 use usher_events::plan::Place;
-use usher_http::description::{self, Common};
+use usher_http::openapi::{self, Common};
 use utoipa::ToSchema;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::{ObjectBuilder, OpenApi, Required, Type};
@@ -310,8 +310,8 @@ const COMMON: Common = Common {
 
 /// Completes what the routes say of themselves.
 pub(super) fn complete(openapi: &mut OpenApi) {
-    description::complete(openapi, &COMMON);
-    for operation in openapi.paths.paths.values_mut().flat_map(description::operations) {
+    openapi::complete(openapi, &COMMON);
+    for operation in openapi.paths.paths.values_mut().flat_map(openapi::operations) {
         let callers = serde_json::to_string(&operation.security).unwrap_or_default();
         if callers.contains("operator") && !callers.contains("visitor") {
             operation.parameters.get_or_insert_default().push(reason().into());

@@ -1,6 +1,6 @@
 //! What the OpenAPI document of queries says beside the routes themselves.
 
-use usher_http::description::{self, Common};
+use usher_http::openapi::{self, Common};
 use utoipa::openapi::OpenApi;
 
 const COMMON: Common = Common {
@@ -18,5 +18,5 @@ const COMMON: Common = Common {
 
 /// Completes what the routes say of themselves.
 pub(crate) fn complete(openapi: &mut OpenApi) {
-    description::complete(openapi, &COMMON);
+    openapi::complete(openapi, &COMMON);
 }

@@ -13,19 +13,19 @@ const ASK_AGAIN_AFTER: Duration = Duration::from_hours(2);
 /// It is no site.
 #[derive(Debug, thiserror::Error)]
 #[error("`{0}` is no origin like https://shop.example, nor `*`")]
-pub struct NoOrigin(String);
+pub struct InvalidOrigin(String);
 
 /// The sites whose pages may send commands and read what is not public. No
 /// cookie lets anybody in, so that a page can do no more than who opened it.
 #[derive(Debug, Clone, Default)]
-pub struct Origins(Option<CorsLayer>);
+pub struct Cors(Option<CorsLayer>);
 
-impl Origins {
+impl Cors {
     /// These sites, or any with `*`.
     ///
     /// # Errors
     /// One of them is no site.
-    pub fn new(sites: &[String]) -> Result<Self, NoOrigin> {
+    pub fn new(sites: &[String]) -> Result<Self, InvalidOrigin> {
         let allowed = match sites {
             [] => return Ok(Self::default()),
             sites if sites.iter().any(|site| site.trim() == "*") => AllowOrigin::any(),
@@ -61,8 +61,8 @@ impl Origins {
 }
 
 /// As browsers write it: a scheme, a host, a port if it is not the scheme's.
-fn origin(site: &str) -> Result<HeaderValue, NoOrigin> {
-    let refused = || NoOrigin(site.to_owned());
+fn origin(site: &str) -> Result<HeaderValue, InvalidOrigin> {
+    let refused = || InvalidOrigin(site.to_owned());
     let uri: Uri = site.trim().trim_end_matches('/').parse().map_err(|_| refused())?;
     let (Some(scheme @ ("http" | "https")), Some(authority)) = (uri.scheme_str(), uri.authority()) else {
         return Err(refused());

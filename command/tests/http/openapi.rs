@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use usher_http::description::check::{Answered, Description};
+use usher_http::openapi::check::{Answered, ApiSpec};
 
 use crate::calls::{Answer, Call};
 use crate::instance::Instance;
 
 /// Panics unless the answer is one that the route announces.
 #[track_caller]
-pub(crate) fn check(description: &Description, call: &Call, answer: &Answer) {
+pub(crate) fn check(spec: &ApiSpec, call: &Call, answer: &Answer) {
     let answered = Answered {
         method: call.method.as_str(),
         path: &call.path,
@@ -17,13 +17,13 @@ pub(crate) fn check(description: &Description, call: &Call, answer: &Answer) {
         media_type: if answer.status < 400 { "application/json" } else { "application/problem+json" },
         body: &answer.body,
     };
-    description.check(&answered).unwrap_or_else(|fault| panic!("{fault}"));
+    spec.check(&answered).unwrap_or_else(|fault| panic!("{fault}"));
 }
 
 #[tokio::test]
 async fn every_command_of_the_interface_has_its_route() {
     let instance = Instance::new().await;
-    let routes = instance.description.operations();
+    let routes = instance.spec.operations();
     let routes: BTreeSet<(&str, &str)> = routes.iter().map(|(path, method, _)| (*path, *method)).collect();
     let expected = BTreeSet::from([
         ("/.well-known/jwks.json", "get"),
@@ -70,25 +70,25 @@ async fn every_command_of_the_interface_has_its_route() {
 #[tokio::test]
 async fn every_route_shows_what_it_answers_and_what_problems_look_like() {
     let instance = Instance::new().await;
-    for (path, method, said) in instance.description.operations() {
+    for (path, method, said) in instance.spec.operations() {
         for (status, response) in said["responses"].as_object().unwrap() {
             let what = format!("{method} {path} {status}: {response}");
             if status.starts_with('2') {
                 let schema = &response["content"]["application/json"]["schema"];
-                assert!(instance.description.schema(schema)["properties"].is_object(), "{what}");
+                assert!(instance.spec.schema(schema)["properties"].is_object(), "{what}");
             } else {
                 let schema = &response["content"]["application/problem+json"]["schema"];
                 assert_eq!(schema["$ref"], "#/components/schemas/Problem", "{what}");
             }
         }
     }
-    assert!(instance.description.document()["components"]["schemas"]["Problem"].is_object());
+    assert!(instance.spec.document()["components"]["schemas"]["Problem"].is_object());
 }
 
 #[tokio::test]
 async fn every_body_and_every_answer_has_an_example() {
     let instance = Instance::new().await;
-    let schemas = instance.description.document()["components"]["schemas"].as_object().unwrap();
+    let schemas = instance.spec.document()["components"]["schemas"].as_object().unwrap();
     for (name, schema) in schemas {
         if name == "Problem" || schema.get("example").is_some() {
             continue;

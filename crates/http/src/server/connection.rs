@@ -13,37 +13,37 @@ use axum::serve::IncomingStream;
 use futures::future::{BoxFuture, Either};
 use tower::Service;
 
-use super::doors::{Doors, no_room};
-use crate::bounded::{REQUEST_ID, request_id};
+use super::acceptor::{Acceptor, too_many_connections};
+use crate::middleware::{REQUEST_ID, request_id};
 use crate::operations::Readiness;
 use crate::peer::Peer;
 use crate::stall::Asked;
 
-/// Makes a [`Visit`] of each connection.
-pub(super) struct Visits {
+/// Makes a [`Connection`] of each connection.
+pub(super) struct MakeConnection {
     router: Router,
     readiness: Readiness,
 }
 
-impl Visits {
+impl MakeConnection {
     pub(super) fn new(router: Router, readiness: Readiness) -> Self {
         // Made ready once, instead of for each request.
         Self { router: router.with_state(()), readiness }
     }
 }
 
-impl Service<IncomingStream<'_, Doors>> for Visits {
-    type Response = Visit;
+impl Service<IncomingStream<'_, Acceptor>> for MakeConnection {
+    type Response = Connection;
     type Error = Infallible;
-    type Future = Ready<Result<Visit, Infallible>>;
+    type Future = Ready<Result<Connection, Infallible>>;
 
     fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
         Poll::Ready(Ok(()))
     }
 
-    fn call(&mut self, stream: IncomingStream<'_, Doors>) -> Self::Future {
+    fn call(&mut self, stream: IncomingStream<'_, Acceptor>) -> Self::Future {
         let connection = stream.io();
-        ready(Ok(Visit {
+        ready(Ok(Connection {
             router: self.router.clone(),
             readiness: self.readiness.clone(),
             peer: Peer::at(*stream.remote_addr()),
@@ -55,7 +55,7 @@ impl Service<IncomingStream<'_, Doors>> for Visits {
 
 /// Answers the requests of one connection.
 #[derive(Clone)]
-pub(super) struct Visit {
+pub(super) struct Connection {
     router: Router,
     readiness: Readiness,
     peer: Peer,
@@ -64,7 +64,7 @@ pub(super) struct Visit {
     short: bool,
 }
 
-impl Service<Request> for Visit {
+impl Service<Request> for Connection {
     type Response = Response;
     type Error = Infallible;
     type Future = Either<RouteFuture<Infallible>, BoxFuture<'static, Result<Response, Infallible>>>;
@@ -98,7 +98,7 @@ async fn answer_last(
         router.call(request).await?
     } else {
         let id = request_id(request.headers_mut());
-        ([(REQUEST_ID, id)], no_room()).into_response()
+        ([(REQUEST_ID, id)], too_many_connections()).into_response()
     };
     if ends {
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));

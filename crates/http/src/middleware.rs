@@ -24,14 +24,17 @@ use crate::problem::{Fault, Problem};
 use crate::server::Gate;
 use crate::times::Times;
 
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_http::bounded";
+
 /// Which request it is, in the log of every instance that it passes.
 pub(crate) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 /// The longest request id that is taken from a caller, in bytes.
 const MAX_REQUEST_ID: usize = 64;
 
-/// Puts [`Bounded`] around a route.
+/// Puts [`Middleware`] around a route.
 #[derive(Clone)]
-pub(crate) struct Around(Arc<Shared>);
+pub(crate) struct MiddlewareLayer(Arc<Shared>);
 
 struct Shared {
     timeout: Duration,
@@ -39,29 +42,29 @@ struct Shared {
     times: Times,
 }
 
-impl Around {
+impl MiddlewareLayer {
     pub(crate) fn new(timeout: Duration, gate: Gate) -> Self {
         Self(Arc::new(Shared { timeout, gate, times: Times::default() }))
     }
 }
 
-impl<S> Layer<S> for Around {
-    type Service = Bounded<S>;
+impl<S> Layer<S> for MiddlewareLayer {
+    type Service = Middleware<S>;
 
-    fn layer(&self, inner: S) -> Bounded<S> {
-        Bounded { inner, around: Arc::clone(&self.0) }
+    fn layer(&self, inner: S) -> Middleware<S> {
+        Middleware { inner, shared: Arc::clone(&self.0) }
     }
 }
 
 /// Bounds, counts and times each request by its route, and logs each fault of
 /// ours once.
 #[derive(Clone)]
-pub(crate) struct Bounded<S> {
+pub(crate) struct Middleware<S> {
     inner: S,
-    around: Arc<Shared>,
+    shared: Arc<Shared>,
 }
 
-impl<S> Service<Request<Body>> for Bounded<S>
+impl<S> Service<Request<Body>> for Middleware<S>
 where
     S: Service<Request<Body>, Response = Response, Error = Infallible>,
     S::Future: Send + 'static,
@@ -80,9 +83,9 @@ where
             id: request_id(request.headers_mut()),
             route: request.extensions().get::<MatchedPath>().cloned(),
             method: method_name(request.method()),
-            around: Arc::clone(&self.around),
+            shared: Arc::clone(&self.shared),
         };
-        if let Some(problem) = self.around.gate.refusal(request.uri().path()) {
+        if let Some(problem) = self.shared.gate.refusal(request.uri().path()) {
             return Box::pin(ready(Ok(asked.answered(problem.into_response()))));
         }
         let answering = match catch_unwind(AssertUnwindSafe(|| self.inner.call(request))) {
@@ -90,7 +93,7 @@ where
             Err(panic) => return Box::pin(ready(Ok(asked.answered(panicked(&*panic).into_response())))),
         };
         // A crowd waits at a time: an `async` block would take twice the room.
-        let timeout = self.around.timeout;
+        let timeout = self.shared.timeout;
         Box::pin(tokio::time::timeout(timeout, answering).map(move |answer| {
             let response = match answer {
                 Ok(Ok(Ok(response))) => response,
@@ -108,23 +111,23 @@ struct Asked {
     id: HeaderValue,
     route: Option<MatchedPath>,
     method: &'static str,
-    around: Arc<Shared>,
+    shared: Arc<Shared>,
 }
 
 impl Asked {
     /// Measures and logs the answer, and names it.
     fn answered(self, mut response: Response) -> Response {
-        let Self { start, id, route, method, around } = self;
+        let Self { start, id, route, method, shared } = self;
         let took = start.elapsed();
         let route = route.as_ref().map_or("none", MatchedPath::as_str);
         let status = response.status();
-        around.times.record(method, route, status, took);
+        shared.times.record(method, route, status, took);
         let id_text = id.to_str().unwrap_or_default();
         if let Some(Fault(detail)) = response.extensions_mut().remove() {
-            error!(request = id_text, method, route, detail, "request failed with an internal error");
+            error!(target: LOG_TARGET, request = id_text, method, route, detail, "request failed with an internal error");
         }
         let (status, took_us) = (status.as_u16(), took.as_micros());
-        debug!(request = id_text, method, route, status, took_us, "answered");
+        debug!(target: LOG_TARGET, request = id_text, method, route, status, took_us, "answered");
         response.headers_mut().insert(REQUEST_ID, id);
         response
     }
