@@ -57,7 +57,7 @@ impl DrawKeys {
 
     /// From now on new openings have the first of `keys`. Those that are not
     /// there any more stay, for openings that were scheduled with them.
-    pub fn renew(&self, keys: &Self) -> Result<(), DrawKeyError> {
+    pub fn rotate(&self, keys: &Self) -> Result<(), DrawKeyError> {
         let mut keys = keys.all().clone();
         let mut known = self.keys.write().unwrap_or_else(PoisonError::into_inner);
         for (id, key) in known.iter() {

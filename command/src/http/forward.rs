@@ -57,7 +57,7 @@ type Http2 = Client<HttpConnector, Full<Bytes>>;
 /// caller to ask.
 #[derive(Debug, Clone)]
 pub struct Forwarder {
-    lanes: Arc<[Lane]>,
+    channels: Arc<[Channel]>,
     /// For what instances ask of each other.
     among_us: Http2,
     timeout: Duration,
@@ -68,7 +68,7 @@ pub struct Forwarder {
 /// connection takes so many requests at a time: those for a partition that is
 /// stuck would hold up all others.
 #[derive(Debug)]
-struct Lane {
+struct Channel {
     client: Http2,
     permits: Semaphore,
 }
@@ -103,21 +103,26 @@ impl Forwarder {
     /// One for commands of so many partitions, that waits at most `timeout`
     /// for a whole answer.
     pub fn new(partitions: u32, timeout: Duration) -> Self {
-        let lane = |_| Lane { client: connects(), permits: Semaphore::new(UNDERWAY) };
-        let lanes = (0..partitions).map(lane).collect();
-        Self { lanes, among_us: connects(), timeout, said: Arc::new(Said::new()) }
+        let channel = |_| Channel { client: connects(), permits: Semaphore::new(UNDERWAY) };
+        let channels = (0..partitions).map(channel).collect();
+        Self { channels, among_us: connects(), timeout, said: Arc::new(Said::new()) }
     }
 
-    async fn pass_on(&self, partition: Partition, address: &str, kept: Kept) -> Result<Response, Problem> {
-        let Some(lane) = self.lanes.get(partition as usize) else {
+    async fn pass_on(
+        &self,
+        partition: Partition,
+        address: &str,
+        kept: BufferedRequest,
+    ) -> Result<Response, Problem> {
+        let Some(channel) = self.channels.get(partition as usize) else {
             return Err(problems::owner_unreachable());
         };
-        let Ok(_permit) = lane.permits.try_acquire() else { return Err(problems::overloaded()) };
+        let Ok(_permit) = channel.permits.try_acquire() else { return Err(problems::overloaded()) };
         let Some(request) = kept.for_owner(address) else {
             self.said.warn(address, "", "the owner's address in its takeover is no address");
             return Err(problems::owner_unreachable());
         };
-        match tokio::time::timeout(self.timeout, exchange(&lane.client, request)).await {
+        match tokio::time::timeout(self.timeout, exchange(&channel.client, request)).await {
             Ok(Ok(response)) => Ok(response),
             Ok(Err(Lost::BeforeSending(fault))) => {
                 self.said.warn(address, &fault, "the owner cannot be reached");
@@ -192,7 +197,7 @@ enum Lost {
 
 /// A request as it came, kept until it is known who answers it.
 #[derive(Debug)]
-struct Kept {
+struct BufferedRequest {
     method: Method,
     uri: Uri,
     headers: HeaderMap,
@@ -200,7 +205,7 @@ struct Kept {
     from: Option<Peer>,
 }
 
-impl Kept {
+impl BufferedRequest {
     fn for_owner(mut self, address: &str) -> Option<Request<Full<Bytes>>> {
         for name in OF_THE_CONNECTION {
             self.headers.remove(name);
@@ -276,7 +281,12 @@ impl Forwarding {
     }
 
     /// Waits for the owner's answer, but not for one that owns nothing any more.
-    async fn pass_on(&self, opening: &OpeningId, address: Arc<str>, kept: Kept) -> Result<Response, Problem> {
+    async fn pass_on(
+        &self,
+        opening: &OpeningId,
+        address: Arc<str>,
+        kept: BufferedRequest,
+    ) -> Result<Response, Problem> {
         let (owner, partition) = (Owner::Other(Arc::clone(&address)), self.writers.partition_of(opening));
         let replaced = async {
             self.writers.owner_changed(opening, &owner).await;
@@ -293,12 +303,12 @@ impl Forwarding {
     }
 
     /// Reads the body, once, for both ways that the request may go.
-    async fn keep(&self, request: Request) -> Result<(Kept, Request), Problem> {
+    async fn keep(&self, request: Request) -> Result<(BufferedRequest, Request), Problem> {
         // Only what operators send may be large.
         let is_operator = matches!(self.keys.caller(request.headers()), Ok(Caller::Operator { .. }));
         let (parts, body) = request.into_parts();
         let body = body::read(body, if is_operator { body::LARGE } else { body::SMALL }).await?;
-        let kept = Kept {
+        let kept = BufferedRequest {
             method: parts.method.clone(),
             uri: parts.uri.clone(),
             headers: parts.headers.clone(),

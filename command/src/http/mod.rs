@@ -15,7 +15,7 @@ mod openings;
 mod passes;
 mod payments;
 mod problems;
-mod rates;
+mod rate_limit;
 mod receipts;
 mod relay;
 mod running;
@@ -36,10 +36,12 @@ use usher_http::receipt::ReceiptKeys;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 
+#[allow(deprecated)]
+pub use crate::deprecated::JoinRates;
 pub use beacon::{Round, bring_beacon_as};
 pub use forward::Forwarder;
 pub use openings::schedule_as;
-pub use rates::JoinRates;
+pub use rate_limit::JoinRateLimits;
 
 use forward::Forwarding;
 use relay::Relay;
@@ -66,7 +68,7 @@ pub struct CommandState {
     /// What entry claims are checked with.
     pub claims: Arc<Claims>,
     /// How many joins are taken.
-    pub join_rates: Arc<JoinRates>,
+    pub join_rates: Arc<JoinRateLimits>,
 }
 
 /// What each request is given: one handle, instead of one for each part.
@@ -146,15 +148,15 @@ pub fn described() -> OpenApi {
 pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, OpenApi) {
     let (router, mut openapi) = routes().with_state(Arc::new(state.clone())).split_for_parts();
     openapi::complete(&mut openapi);
-    let rates = state.join_rates;
+    let limits = state.join_rates;
     // A layer costs something on each request: there are those that do something.
     // Joins are counted where they are decided: each once, whichever way it came.
-    let router = match rates.limit_openings() {
-        true => router.layer(from_fn_with_state(Arc::clone(&rates), rates::by_opening)),
+    let router = match limits.limit_openings() {
+        true => router.layer(from_fn_with_state(Arc::clone(&limits), rate_limit::by_opening)),
         false => router,
     };
-    let router = match rates.limit_addresses() {
-        true => router.layer(from_fn_with_state(rates, rates::by_address)),
+    let router = match limits.limit_addresses() {
+        true => router.layer(from_fn_with_state(limits, rate_limit::by_address)),
         false => router,
     };
     let router = match forwarder {

@@ -16,8 +16,8 @@
 
 mod change;
 mod pace;
-mod room;
 mod shard;
+mod table;
 #[cfg(test)]
 mod tests;
 
@@ -35,7 +35,7 @@ use crate::writer::PartitionState;
 
 pub(crate) use change::note;
 pub use change::{Change, What};
-use room::Room;
+use table::PresenceTable;
 
 /// Whoever was heard of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,30 +49,30 @@ pub struct Here {
 /// Who is there, of all openings that this instance owns.
 #[derive(Debug)]
 pub struct Presence {
-    lanes: Vec<Lane>,
+    partitions: Vec<PartitionPresence>,
     tick: AtomicU32,
     heartbeats: AtomicU64,
 }
 
 /// One partition; nothing while it is not owned.
 #[derive(Debug, Default)]
-struct Lane {
-    rooms: RwLock<Option<Rooms>>,
+struct PartitionPresence {
+    tables: RwLock<Option<Tables>>,
     /// Up to where the log is known here.
     position: AtomicU64,
 }
 
 /// The rooms of openings; none of one that is at rest.
-type Rooms = HashMap<OpeningId, Option<Arc<Room>>>;
+type Tables = HashMap<OpeningId, Option<Arc<PresenceTable>>>;
 
 /// What there is of an opening.
 enum Found {
     /// Nothing: there is no such opening.
     Nothing,
     /// It is at rest.
-    AtRest,
+    Evicted,
     /// Its room.
-    Room(Arc<Room>),
+    PresenceTable(Arc<PresenceTable>),
 }
 
 /// What one opening's writer is to be told: tickets by index.
@@ -82,30 +82,30 @@ pub(crate) struct Notice {
     pub(crate) indexes: Vec<u32>,
 }
 
-impl Lane {
+impl PartitionPresence {
     /// What there is of `opening`; none while the partition is not owned.
     fn find(&self, opening: &OpeningId) -> Option<Found> {
-        let rooms = self.rooms.read().unwrap_or_else(PoisonError::into_inner);
-        Some(match rooms.as_ref()?.get(opening) {
-            Some(Some(room)) => Found::Room(Arc::clone(room)),
-            Some(None) => Found::AtRest,
+        let tables = self.tables.read().unwrap_or_else(PoisonError::into_inner);
+        Some(match tables.as_ref()?.get(opening) {
+            Some(Some(table)) => Found::PresenceTable(Arc::clone(table)),
+            Some(None) => Found::Evicted,
             None => Found::Nothing,
         })
     }
 
-    fn rooms(&self) -> Vec<(OpeningId, Arc<Room>)> {
-        let rooms = self.rooms.read().unwrap_or_else(PoisonError::into_inner);
-        let rooms = rooms.iter().flatten();
-        rooms.filter_map(|(opening, room)| Some((opening.clone(), Arc::clone(room.as_ref()?)))).collect()
+    fn tables(&self) -> Vec<(OpeningId, Arc<PresenceTable>)> {
+        let tables = self.tables.read().unwrap_or_else(PoisonError::into_inner);
+        let tables = tables.iter().flatten();
+        tables.filter_map(|(opening, table)| Some((opening.clone(), Arc::clone(table.as_ref()?)))).collect()
     }
 
-    fn set(&self, rooms: Option<Rooms>) {
-        *self.rooms.write().unwrap_or_else(PoisonError::into_inner) = rooms;
+    fn set(&self, tables: Option<Tables>) {
+        *self.tables.write().unwrap_or_else(PoisonError::into_inner) = tables;
     }
 
-    fn change(&self, change: impl FnOnce(&mut Rooms)) {
-        if let Some(rooms) = self.rooms.write().unwrap_or_else(PoisonError::into_inner).as_mut() {
-            change(rooms);
+    fn change(&self, change: impl FnOnce(&mut Tables)) {
+        if let Some(tables) = self.tables.write().unwrap_or_else(PoisonError::into_inner).as_mut() {
+            change(tables);
         }
     }
 }
@@ -113,12 +113,12 @@ impl Lane {
 impl Presence {
     /// Nobody, in any of so many partitions.
     pub(crate) fn new(partitions: u32) -> Self {
-        let lanes = (0..partitions).map(|_| Lane::default()).collect();
-        Self { lanes, tick: AtomicU32::new(0), heartbeats: AtomicU64::new(0) }
+        let partitions = (0..partitions).map(|_| PartitionPresence::default()).collect();
+        Self { partitions, tick: AtomicU32::new(0), heartbeats: AtomicU64::new(0) }
     }
 
-    fn lane(&self, partition: PartitionId) -> Option<&Lane> {
-        self.lanes.get(partition as usize)
+    fn slot(&self, partition: PartitionId) -> Option<&PartitionPresence> {
+        self.partitions.get(partition as usize)
     }
 
     fn now(&self) -> u32 {
@@ -130,46 +130,46 @@ impl Presence {
     /// This instance owns the partition from now on: whoever is present by
     /// `state` may be silent as long as the rules let anybody.
     pub(crate) fn begin(&self, partition: PartitionId, state: &PartitionState) {
-        let Some(lane) = self.lane(partition) else { return };
+        let Some(slot) = self.slot(partition) else { return };
         let tick = self.now();
-        let rooms = state.openings.iter().map(|(opening, chained)| {
-            let room = Room::new(chained.opening.presence_rules());
+        let tables = state.openings.iter().map(|(opening, chained)| {
+            let table = PresenceTable::new(chained.opening.presence_rules());
             let queue = chained.opening.queue();
-            room.reserve(queue.len());
-            let mut shards = room.lock_all();
-            queue.all_now().for_each(|now| room.know(&mut shards, &now, tick));
+            table.reserve(queue.len());
+            let mut shards = table.lock_all();
+            queue.all_now().for_each(|now| table.know(&mut shards, &now, tick));
             drop(shards);
-            (opening.clone(), Some(Arc::new(room)))
+            (opening.clone(), Some(Arc::new(table)))
         });
-        let resting = state.resting().map(|opening| (opening.clone(), None));
-        lane.set(Some(rooms.chain(resting).collect()));
-        lane.position.store(state.position, Ordering::Relaxed);
+        let evicted = state.evicted().map(|opening| (opening.clone(), None));
+        slot.set(Some(tables.chain(evicted).collect()));
+        slot.position.store(state.position, Ordering::Relaxed);
     }
 
     /// This instance does not own the partition any more.
     pub(crate) fn end(&self, partition: PartitionId) {
-        if let Some(lane) = self.lane(partition) {
-            lane.set(None);
+        if let Some(slot) = self.slot(partition) {
+            slot.set(None);
         }
     }
 
     /// Takes note of what durable events changed, up to `position`.
     pub(crate) fn apply(&self, partition: PartitionId, changes: Vec<Change>, position: Offset) {
-        let Some(lane) = self.lane(partition) else { return };
+        let Some(slot) = self.slot(partition) else { return };
         let tick = self.now();
         for Change { opening, what } in changes {
-            if let (Some(Found::Nothing), Some(What::Rules(rules))) = (lane.find(&opening), what.first()) {
-                let room = Some(Arc::new(Room::new(*rules)));
-                lane.change(|rooms| drop(rooms.insert(opening.clone(), room)));
+            if let (Some(Found::Nothing), Some(What::Rules(rules))) = (slot.find(&opening), what.first()) {
+                let table = Some(Arc::new(PresenceTable::new(*rules)));
+                slot.change(|tables| drop(tables.insert(opening.clone(), table)));
             }
-            match (what.last(), lane.find(&opening)) {
-                (Some(What::Archived), _) => lane.change(|rooms| drop(rooms.remove(&opening))),
-                (Some(What::Rests), _) => lane.change(|rooms| drop(rooms.insert(opening, None))),
-                (_, Some(Found::Room(room))) => room.apply(&what, tick),
+            match (what.last(), slot.find(&opening)) {
+                (Some(What::Archived), _) => slot.change(|tables| drop(tables.remove(&opening))),
+                (Some(What::Rests), _) => slot.change(|tables| drop(tables.insert(opening, None))),
+                (_, Some(Found::PresenceTable(table))) => table.apply(&what, tick),
                 _ => {}
             }
         }
-        lane.position.store(position, Ordering::Relaxed);
+        slot.position.store(position, Ordering::Relaxed);
     }
 
     // --- what visitors do -----------------------------------------------------
@@ -183,12 +183,12 @@ impl Presence {
         opening: &OpeningId,
         ticket: &Ticket,
     ) -> Option<(Offset, Result<Option<Here>, Refusal>)> {
-        let lane = self.lane(partition)?;
-        let position = lane.position.load(Ordering::Relaxed);
+        let slot = self.slot(partition)?;
+        let position = slot.position.load(Ordering::Relaxed);
         self.heartbeats.fetch_add(1, Ordering::Relaxed);
-        let heard = match lane.find(opening)? {
-            Found::Room(room) => room.heard(ticket, self.now(), true).map(Some),
-            Found::AtRest => Ok(None),
+        let heard = match slot.find(opening)? {
+            Found::PresenceTable(table) => table.heard(ticket, self.now(), true).map(Some),
+            Found::Evicted => Ok(None),
             Found::Nothing => Err(Refusal::UnknownOpening),
         };
         Some((position, heard))
@@ -196,9 +196,9 @@ impl Presence {
 
     /// A visitor sends a command, which shows that they are there.
     pub(crate) fn sign_of_life(&self, partition: PartitionId, opening: &OpeningId, ticket: &Ticket) {
-        if let Some(Found::Room(room)) = self.lane(partition).and_then(|lane| lane.find(opening)) {
+        if let Some(Found::PresenceTable(table)) = self.slot(partition).and_then(|slot| slot.find(opening)) {
             // Who is unknown or gone is the command's to say.
-            drop(room.heard(ticket, self.now(), false));
+            drop(table.heard(ticket, self.now(), false));
         }
     }
 
@@ -214,28 +214,28 @@ impl Presence {
     /// Who is away and was heard of, in at most `limit` notices. Whoever is
     /// named is not named again before they are heard of again.
     pub(crate) fn back(&self, partition: PartitionId, limit: usize) -> Vec<Notice> {
-        self.notices(partition, limit, |room, members| room.take_back(members))
+        self.notices(partition, limit, |table, members| table.take_back(members))
     }
 
     /// Who fell silent, in at most `limit` notices; once for each tick.
     pub(crate) fn silent(&self, partition: PartitionId, limit: usize) -> Vec<Notice> {
         let tick = self.now();
-        self.notices(partition, limit, |room, members| room.silent(tick, members))
+        self.notices(partition, limit, |table, members| table.silent(tick, members))
     }
 
     fn notices(
         &self,
         partition: PartitionId,
         limit: usize,
-        take: impl Fn(&Room, usize) -> Vec<u32>,
+        take: impl Fn(&PresenceTable, usize) -> Vec<u32>,
     ) -> Vec<Notice> {
         let mut notices = Vec::new();
-        for (opening, room) in self.lane(partition).map(Lane::rooms).unwrap_or_default() {
-            let room_for = (limit - notices.len()) * MAX_MEMBERS;
-            if room_for == 0 {
+        for (opening, table) in self.slot(partition).map(PartitionPresence::tables).unwrap_or_default() {
+            let capacity = (limit - notices.len()) * MAX_MEMBERS;
+            if capacity == 0 {
                 break;
             }
-            let indexes = take(&room, room_for);
+            let indexes = take(&table, capacity);
             let chunks = indexes.chunks(MAX_MEMBERS);
             notices.extend(chunks.map(|chunk| Notice { opening: opening.clone(), indexes: chunk.to_vec() }));
         }

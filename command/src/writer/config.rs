@@ -17,14 +17,14 @@ use crate::draw_keys::DrawKeys;
 /// Where a record stands in the log; as text `partition@offset`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(try_from = "String")]
-pub struct Place {
+pub struct LogLocation {
     /// In which partition.
     pub partition: PartitionId,
     /// Where in it.
     pub offset: Offset,
 }
 
-impl TryFrom<String> for Place {
+impl TryFrom<String> for LogLocation {
     type Error = &'static str;
 
     fn try_from(text: String) -> Result<Self, Self::Error> {
@@ -59,7 +59,7 @@ pub struct WriterConfig {
     /// Where closed openings are that nobody asks for; without one, in memory.
     pub shelf: Option<Shelf>,
     /// Records that stay without effect, by an operator's word.
-    pub pass_over: BTreeSet<Place>,
+    pub pass_over: BTreeSet<LogLocation>,
     /// The newest format that all instances read, which may change: nothing is
     /// written in a newer one. See [`usher_events::formats`].
     pub format: Arc<AtomicU32>,

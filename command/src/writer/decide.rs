@@ -50,10 +50,10 @@ impl<T> Partition<T> {
             return;
         }
         if matches!(submitted.request.command, Command::AskWhenOver)
-            && let Some(resting) = self.confirmed.resting.get(&submitted.opening)
+            && let Some(evicted) = self.confirmed.evicted.get(&submitted.opening)
         {
             // Asked of all of them, each hour: none need be woken for it.
-            let resource = Box::new(Resource::Over { over_at: resting.over_at });
+            let resource = Box::new(Resource::Over { over_at: evicted.over_at });
             let sent = self.reign.sent();
             return self.wait(sent + 1, sent, submitted, Answer::Done { created: false, resource });
         }

@@ -30,11 +30,11 @@ struct Round {
 /// The followers of all partitions. Cheap to clone.
 #[derive(Debug, Clone)]
 pub(super) struct Followers {
-    lanes: Arc<Vec<Lane>>,
+    states: Arc<Vec<FollowerState>>,
 }
 
 #[derive(Debug)]
-struct Lane {
+struct FollowerState {
     order: watch::Sender<Round>,
     position: AtomicU64,
     caught_up: AtomicBool,
@@ -44,45 +44,50 @@ struct Lane {
 impl Followers {
     /// Has the partition read from `from`, or not at all.
     pub(super) fn follow(&self, partition: PartitionId, from: Option<Offset>) {
-        if let Some(lane) = self.lanes.get(partition as usize) {
-            lane.order.send_modify(|order| *order = Round { round: order.round + 1, from });
+        if let Some(state) = self.states.get(partition as usize) {
+            state.order.send_modify(|order| *order = Round { round: order.round + 1, from });
         }
     }
 
     /// The round in force: batches of an earlier one are old news.
     pub(super) fn round(&self, partition: PartitionId) -> u64 {
-        self.lanes.get(partition as usize).map_or(0, |lane| lane.order.borrow().round)
+        self.states.get(partition as usize).map_or(0, |state| state.order.borrow().round)
     }
 
     /// Notes how far the partition is folded.
     pub(super) fn folded(&self, partition: PartitionId, position: Offset, caught_up: bool) {
-        if let Some(lane) = self.lanes.get(partition as usize) {
-            lane.position.store(position, Ordering::Relaxed);
-            lane.caught_up.fetch_or(caught_up, Ordering::Relaxed);
+        if let Some(state) = self.states.get(partition as usize) {
+            state.position.store(position, Ordering::Relaxed);
+            state.caught_up.fetch_or(caught_up, Ordering::Relaxed);
         }
     }
 
     /// The partitions that have not folded yet what was there at the start.
     pub(super) fn behind(&self) -> impl Iterator<Item = PartitionId> {
-        let behind = |lane: &Lane| !lane.caught_up.load(Ordering::Relaxed);
-        (0..).zip(self.lanes.iter()).filter(move |(_, lane)| behind(lane)).map(|(partition, _)| partition)
+        let behind = |state: &FollowerState| !state.caught_up.load(Ordering::Relaxed);
+        (0..).zip(self.states.iter()).filter(move |(_, state)| behind(state)).map(|(partition, _)| partition)
     }
 
     /// Ends all followers.
     pub(super) fn stop(&self) {
-        for lane in self.lanes.iter() {
-            lane.stopped.send_replace(true);
+        for state in self.states.iter() {
+            state.stopped.send_replace(true);
         }
     }
 }
 
 /// Starts a follower for each partition, in the current runtime.
 pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followers {
-    let mut lanes = Vec::with_capacity(inboxes.len());
+    let mut states = Vec::with_capacity(inboxes.len());
     for (partition, inbox) in (0..).zip(inboxes) {
         let (order, orders) = watch::channel(Round { round: 0, from: None });
         let (stopped, stops) = watch::channel(false);
-        lanes.push(Lane { order, position: AtomicU64::new(0), caught_up: AtomicBool::new(false), stopped });
+        states.push(FollowerState {
+            order,
+            position: AtomicU64::new(0),
+            caught_up: AtomicBool::new(false),
+            stopped,
+        });
         let follower = Follower { partition, log: Arc::clone(log), inbox: inbox.clone(), orders };
         tokio::spawn(async move {
             let mut stops = stops;
@@ -92,7 +97,7 @@ pub(super) fn spawn_followers(log: &Arc<dyn Log>, inboxes: &[Sender]) -> Followe
             }
         });
     }
-    Followers { lanes: Arc::new(lanes) }
+    Followers { states: Arc::new(states) }
 }
 
 struct Follower {

@@ -11,7 +11,7 @@ use usher_log::Partition as PartitionId;
 use usher_log::partition::partition_of;
 use usher_log::record::Offset;
 use usher_opening::{Command, Refusal, Request, Resource};
-use usher_trace::{Place, Step};
+use usher_trace::{LogLocation, Step};
 
 use super::config::WriterConfig;
 use super::inbox::Sender;
@@ -85,7 +85,7 @@ pub(super) struct ReplyTo {
 impl ReplyTo {
     /// The writer's thread has taken the command.
     pub(super) fn taken(&mut self, command: CommandId) {
-        self.step = Step::begin(command, Place::Writer);
+        self.step = Step::begin(command, LogLocation::Writer);
     }
 
     /// Answers; a caller who is gone misses nothing that the log does not hold.
@@ -107,14 +107,14 @@ pub struct Writers {
 struct Shared {
     partitions: u32,
     patience: Duration,
-    lanes: Vec<Lane>,
+    mailboxes: Vec<Mailbox>,
     presence: Arc<Presence>,
     keys: watch::Sender<Option<LoggedKeys>>,
 }
 
 /// One partition's mailbox.
 #[derive(Debug)]
-struct Lane {
+struct Mailbox {
     inbox: Sender,
     permits: Arc<Semaphore>,
     owner: watch::Sender<Owner>,
@@ -122,7 +122,7 @@ struct Lane {
     beacons: watch::Sender<Vec<(OpeningId, Beacon)>>,
 }
 
-impl Lane {
+impl Mailbox {
     fn fault(&self) -> MutexGuard<'_, Option<String>> {
         self.fault.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -131,20 +131,20 @@ impl Lane {
 impl Writers {
     /// Mailboxes that lead to `inboxes`, one for each partition.
     pub(super) fn new(config: &WriterConfig, inboxes: Vec<Sender>, presence: Arc<Presence>) -> Self {
-        let lane = |inbox| Lane {
+        let mailbox = |inbox| Mailbox {
             inbox,
             permits: Arc::new(Semaphore::new(config.mailbox)),
             owner: watch::Sender::new(Owner::Nobody),
             fault: Mutex::default(),
             beacons: watch::Sender::default(),
         };
-        let lanes = inboxes.into_iter().map(lane).collect();
+        let mailboxes = inboxes.into_iter().map(mailbox).collect();
         let (partitions, patience) = (config.partitions, config.patience);
         Self {
             shared: Arc::new(Shared {
                 partitions,
                 patience,
-                lanes,
+                mailboxes,
                 presence,
                 keys: watch::Sender::default(),
             }),
@@ -158,15 +158,16 @@ impl Writers {
 
     /// Who owns the partition of `opening`.
     pub fn owner(&self, opening: &OpeningId) -> Owner {
-        self.lane(self.partition_of(opening)).map_or(Owner::Nobody, |lane| lane.owner.borrow().clone())
+        self.mailbox(self.partition_of(opening))
+            .map_or(Owner::Nobody, |mailbox| mailbox.owner.borrow().clone())
     }
 
     /// Waits until somebody else than `owner` owns the partition of
     /// `opening`, or nobody.
     pub async fn owner_changed(&self, opening: &OpeningId, owner: &Owner) {
-        if let Some(lane) = self.lane(self.partition_of(opening)) {
+        if let Some(mailbox) = self.mailbox(self.partition_of(opening)) {
             // An error means that there are no writers any more.
-            drop(lane.owner.subscribe().wait_for(|now| now != owner).await);
+            drop(mailbox.owner.subscribe().wait_for(|now| now != owner).await);
         }
     }
 
@@ -177,47 +178,47 @@ impl Writers {
 
     /// Which partitions this instance owns.
     pub fn owned_partitions(&self) -> Vec<PartitionId> {
-        let lanes = (0..).zip(&self.shared.lanes);
-        lanes.filter(|(_, lane)| *lane.owner.borrow() == Owner::Me).map(|(id, _)| id).collect()
+        let mailboxes = (0..).zip(&self.shared.mailboxes);
+        mailboxes.filter(|(_, mailbox)| *mailbox.owner.borrow() == Owner::Me).map(|(id, _)| id).collect()
     }
 
     /// Which partitions have no owner that this instance knows, each with what
     /// keeps this instance from owning it, if something does.
     pub fn ownerless(&self) -> Vec<(PartitionId, Option<String>)> {
-        let lanes = (0..).zip(&self.shared.lanes);
-        let ownerless = lanes.filter(|(_, lane)| *lane.owner.borrow() == Owner::Nobody);
-        ownerless.map(|(id, lane)| (id, lane.fault().clone())).collect()
+        let mailboxes = (0..).zip(&self.shared.mailboxes);
+        let ownerless = mailboxes.filter(|(_, mailbox)| *mailbox.owner.borrow() == Owner::Nobody);
+        ownerless.map(|(id, mailbox)| (id, mailbox.fault().clone())).collect()
     }
 
     /// Sets who owns a partition.
     pub(super) fn set_owner(&self, partition: PartitionId, owner: Owner) {
-        if let Some(lane) = self.lane(partition) {
-            lane.owner.send_replace(owner);
+        if let Some(mailbox) = self.mailbox(partition) {
+            mailbox.owner.send_replace(owner);
         }
     }
 
     /// Whether something keeps this instance from owning a partition.
     pub(super) fn is_hindered(&self, partition: PartitionId) -> bool {
-        self.lane(partition).is_some_and(|lane| lane.fault().is_some())
+        self.mailbox(partition).is_some_and(|mailbox| mailbox.fault().is_some())
     }
 
     /// Sets what keeps this instance from owning a partition.
     pub(super) fn set_fault(&self, partition: PartitionId, fault: Option<String>) {
-        if let Some(lane) = self.lane(partition) {
-            *lane.fault() = fault;
+        if let Some(mailbox) = self.mailbox(partition) {
+            *mailbox.fault() = fault;
         }
     }
 
     /// The openings of this instance whose draw waits for its beacon's round.
     pub fn beacons(&self) -> Vec<(OpeningId, Beacon)> {
-        let lanes = self.shared.lanes.iter();
-        lanes.flat_map(|lane| lane.beacons.borrow().clone()).collect()
+        let mailboxes = self.shared.mailboxes.iter();
+        mailboxes.flat_map(|mailbox| mailbox.beacons.borrow().clone()).collect()
     }
 
     /// Sets which openings of a partition wait for their beacon's round.
     pub(super) fn set_beacons(&self, partition: PartitionId, awaited: Vec<(OpeningId, Beacon)>) {
-        if let Some(lane) = self.lane(partition) {
-            lane.beacons.send_replace(awaited);
+        if let Some(mailbox) = self.mailbox(partition) {
+            mailbox.beacons.send_replace(awaited);
         }
     }
 
@@ -233,8 +234,8 @@ impl Writers {
     /// Appends key changes if this instance owns their partition. Success shows in
     /// [`Writers::logged_keys`].
     pub fn record_keys(&self, changes: Vec<KeyChange>) {
-        if let Some(lane) = self.lane(KeysChanged::PARTITION) {
-            drop(lane.inbox.send(Input::RecordKeys(changes)));
+        if let Some(mailbox) = self.mailbox(KeysChanged::PARTITION) {
+            drop(mailbox.inbox.send(Input::RecordKeys(changes)));
         }
     }
 
@@ -256,8 +257,8 @@ impl Writers {
 
     fn submit(&self, opening: OpeningId, request: Request) -> Result<oneshot::Receiver<Reply>, Overloaded> {
         let partition = self.partition_of(&opening);
-        let lane = self.lane(partition).ok_or(Overloaded)?;
-        let permit = Arc::clone(&lane.permits).try_acquire_owned().map_err(|_| {
+        let mailbox = self.mailbox(partition).ok_or(Overloaded)?;
+        let permit = Arc::clone(&mailbox.permits).try_acquire_owned().map_err(|_| {
             metrics::counter!("usher_mailbox_full_total").increment(1);
             Overloaded
         })?;
@@ -269,7 +270,7 @@ impl Writers {
             reply_to: ReplyTo { sender, step: None, _permit: permit },
         };
         // Where nobody takes it any more, the receiver learns that.
-        drop(lane.inbox.send(Input::Submit(partition, Box::new(submitted))));
+        drop(mailbox.inbox.send(Input::Submit(partition, Box::new(submitted))));
         Ok(receiver)
     }
 
@@ -297,7 +298,7 @@ impl Writers {
         self.shared.presence.sign_of_life(self.partition_of(opening), opening, ticket);
     }
 
-    fn lane(&self, partition: PartitionId) -> Option<&Lane> {
-        self.shared.lanes.get(partition as usize)
+    fn mailbox(&self, partition: PartitionId) -> Option<&Mailbox> {
+        self.shared.mailboxes.get(partition as usize)
     }
 }

@@ -9,6 +9,8 @@
 mod config;
 mod decide;
 mod due;
+mod evicted;
+mod eviction;
 mod follow;
 mod halls;
 mod hashing;
@@ -19,15 +21,15 @@ mod notices;
 mod ownership;
 mod partition;
 mod replies;
-mod rest;
-mod resting;
 mod resume;
 mod snapshots;
 mod start;
 mod state;
 mod threads;
 
-pub use config::{Place, WriterConfig, WriterRules};
+#[allow(deprecated)]
+pub use crate::deprecated::Place;
+pub use config::{LogLocation, WriterConfig, WriterRules};
 pub use hashing::{HashOrder, HashesFor};
 pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Reply, Writers};

@@ -34,15 +34,15 @@ impl Noticing {
     ) -> std::io::Result<Self> {
         let (stop, stopped) = bounded::<()>(0);
         let turn = config.presence_second / TURNS;
-        let lane = |inbox| Lane { inbox, permits: Arc::new(Semaphore::new(WAITING)) };
-        let lanes: Vec<Lane> = inboxes.into_iter().map(lane).collect();
+        let writer = |inbox| WriterInbox { inbox, permits: Arc::new(Semaphore::new(WAITING)) };
+        let inboxes: Vec<WriterInbox> = inboxes.into_iter().map(writer).collect();
         let builder = std::thread::Builder::new().name("usher-presence".to_owned());
         let thread = builder.spawn(move || {
             for turn_of_second in (0..TURNS).cycle() {
                 if stopped.recv_timeout(turn) != Err(RecvTimeoutError::Timeout) {
                     return;
                 }
-                look(&presence, &lanes, turn_of_second == 0);
+                look(&presence, &inboxes, turn_of_second == 0);
             }
         })?;
         Ok(Self { stop, thread })
@@ -58,14 +58,14 @@ impl Noticing {
 }
 
 /// The way to one partition's writer.
-struct Lane {
+struct WriterInbox {
     inbox: inbox::Sender,
     permits: Arc<Semaphore>,
 }
 
-impl Lane {
+impl WriterInbox {
     /// How many notices it takes now.
-    fn room(&self) -> usize {
+    fn available_permits(&self) -> usize {
         self.permits.available_permits()
     }
 
@@ -77,17 +77,17 @@ impl Lane {
     }
 }
 
-fn look(presence: &Presence, lanes: &[Lane], a_second_passed: bool) {
+fn look(presence: &Presence, inboxes: &[WriterInbox], a_second_passed: bool) {
     if a_second_passed {
         presence.second_passed();
     }
-    for (partition, lane) in (0..).zip(lanes) {
-        for notice in presence.back(partition, lane.room()) {
-            lane.tell(partition, notice, |indexes| Command::Return { indexes });
+    for (partition, writer) in (0..).zip(inboxes) {
+        for notice in presence.back(partition, writer.available_permits()) {
+            writer.tell(partition, notice, |indexes| Command::Return { indexes });
         }
         if a_second_passed {
-            for notice in presence.silent(partition, lane.room()) {
-                lane.tell(partition, notice, |indexes| Command::GoAway { indexes });
+            for notice in presence.silent(partition, writer.available_permits()) {
+                writer.tell(partition, notice, |indexes| Command::GoAway { indexes });
             }
         }
     }

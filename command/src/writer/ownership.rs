@@ -123,7 +123,7 @@ impl<T> Partition<T> {
             self.due.set(opening, chained.opening.next_due(now.max(chained.last_at)));
         }
         self.note_all_beacons();
-        self.rest.look_again();
+        self.eviction.look_again();
         debug!(partition = self.id, openings = self.confirmed.openings.len(), "serving the partition");
         self.announce();
         self.decide_waiting(now);

@@ -17,12 +17,12 @@ use usher_log::tenure::{Progress, Reign};
 use usher_log::{Partition as PartitionId, Report};
 use usher_opening::{Command, Fact, Numbering, Refusal};
 
-use super::config::{Place, WriterConfig};
+use super::config::{LogLocation, WriterConfig};
 use super::due::Timers;
+use super::eviction::Eviction;
 use super::hashing::{HashOrder, Hashing};
 use super::mailbox::{Owner, Reply};
 use super::replies::{Replies, Submitted};
-use super::rest::Rest;
 use super::start;
 use super::state::{Chained, Decoded, PartitionState, Unfoldable};
 use crate::presence::{self, Change, What};
@@ -114,7 +114,7 @@ pub struct Partition<T> {
     pub(super) owner: Owner,
     /// The newest time that an input brought.
     pub(super) now: Timestamp,
-    pub(super) rest: Rest,
+    pub(super) eviction: Eviction,
 }
 
 impl<T> Partition<T> {
@@ -154,7 +154,7 @@ impl<T> Partition<T> {
             fault: None,
             owner: Owner::Nobody,
             now: Timestamp(0),
-            rest: Rest::default(),
+            eviction: Eviction::default(),
         }
     }
 
@@ -236,7 +236,7 @@ impl<T> Partition<T> {
         self.draw_is_hashed = false;
         let Some(first) = self.unfolded.pop_front() else { return };
         let (offset, appended_at) = (first.stored.offset, first.stored.appended_at);
-        let pass_over = self.config.pass_over.contains(&Place { partition: self.id, offset });
+        let pass_over = self.config.pass_over.contains(&LogLocation { partition: self.id, offset });
         if pass_over {
             warn!(partition = self.id, offset, "skipped a record listed in `writer.pass_over`");
         }

@@ -17,8 +17,8 @@ use usher_log::Partition as PartitionId;
 use usher_log::record::Offset;
 use usher_shelf::{Fault, Place, Shelf, Shelved, snapshot};
 
+use super::evicted::Evicted;
 use super::halls::Halls;
-use super::resting::Resting;
 use super::state::PartitionState;
 
 /// Goes up when a partition's records come to something else, or its state is
@@ -39,7 +39,7 @@ pub struct Snapshots {
 #[derive(Serialize, Deserialize)]
 struct Index {
     state: PartitionState,
-    openings: Vec<(OpeningId, Resting<Place>)>,
+    openings: Vec<(OpeningId, Evicted<Place>)>,
     halls: Vec<(Hash, Place)>,
 }
 
@@ -159,7 +159,7 @@ fn version() -> String {
 }
 
 fn write(file: &Path, mut state: PartitionState) -> Result<(), Fault> {
-    let (openings, resting) = (take(&mut state.openings), take(&mut state.resting));
+    let (openings, evicted) = (take(&mut state.openings), take(&mut state.evicted));
     let shelved = take(&mut state.halls);
     snapshot::write(file, &version(), |shelf| {
         let mut halls = Halls::default();
@@ -168,11 +168,11 @@ fn write(file: &Path, mut state: PartitionState) -> Result<(), Fault> {
         }
         let placed = |shelved: Shelved| Ok(shelved.place());
         let here = openings.into_iter().map(|(opening, mut chained)| {
-            Ok((opening, Resting::of(&mut chained, &mut halls, shelf)?.at(placed)?))
+            Ok((opening, Evicted::of(&mut chained, &mut halls, shelf)?.at(placed)?))
         });
         let mut openings = here.collect::<Result<Vec<_>, Fault>>()?;
-        for (opening, resting) in resting {
-            openings.push((opening, resting.at(|shelved| placed(shelf.copy(&shelved)?))?));
+        for (opening, evicted) in evicted {
+            openings.push((opening, evicted.at(|shelved| placed(shelf.copy(&shelved)?))?));
         }
         let halls = halls.shelved().map(|(plan, hall)| (*plan, hall.place())).collect();
         Ok(Index { state, openings, halls })
@@ -183,10 +183,10 @@ fn write(file: &Path, mut state: PartitionState) -> Result<(), Fault> {
 fn read(file: &Path) -> Result<PartitionState, Fault> {
     let (Index { mut state, openings, halls }, shelf) = snapshot::read::<Index>(file, &version())?;
     state.halls.know(halls.into_iter().map(|(plan, place)| (plan, shelf.at(place))));
-    for (opening, resting) in openings {
-        let resting = resting.at(|place| Ok(shelf.at(place)))?;
-        let is_closed = resting.archived_from.is_some();
-        state.resting.insert(opening.clone(), resting);
+    for (opening, evicted) in openings {
+        let evicted = evicted.at(|place| Ok(shelf.at(place)))?;
+        let is_closed = evicted.archived_from.is_some();
+        state.evicted.insert(opening.clone(), evicted);
         if !is_closed {
             state.wake(&opening)?;
         }

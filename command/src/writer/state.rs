@@ -11,9 +11,9 @@ use usher_log::record::{DecodeError, Offset, StoredRecord};
 use usher_log::tenure::{Cursor, Stamp, Verdict};
 use usher_opening::{Fact, Misfit, Numbering, Opening};
 
+use super::evicted::Evicted;
 use super::halls::Halls;
 use super::keys::LoggedKeys;
-use super::resting::Resting;
 
 const DAY_MS: i64 = 24 * 3_600 * 1_000;
 
@@ -120,7 +120,7 @@ pub struct PartitionState {
     pub openings: HashMap<OpeningId, Chained>,
     /// Closed ones that nobody asks for. Snapshots have them beside the state.
     #[serde(skip)]
-    pub(super) resting: HashMap<OpeningId, Resting>,
+    pub(super) evicted: HashMap<OpeningId, Evicted>,
     /// Those that were over long ago.
     pub archived: HashMap<OpeningId, Archived>,
     /// The newest day that a record is of, counted since 1970.
@@ -242,28 +242,28 @@ impl PartitionState {
             opening
         };
         let mut forgotten: Vec<OpeningId> = over.map(forget).collect();
-        let is_over = |resting: &Resting| resting.archived_from.is_some_and(|from| yesterday >= from);
-        for (opening, resting) in self.resting.extract_if(|_, resting| is_over(resting)) {
-            self.archived.insert(opening.clone(), resting.archived());
+        let is_over = |evicted: &Evicted| evicted.archived_from.is_some_and(|from| yesterday >= from);
+        for (opening, evicted) in self.evicted.extract_if(|_, evicted| is_over(evicted)) {
+            self.archived.insert(opening.clone(), evicted.archived());
             forgotten.push(opening);
         }
-        self.halls.forget(self.resting.values().map(Resting::halls));
+        self.halls.forget(self.evicted.values().map(Evicted::halls));
         forgotten
     }
 
     /// Whether there is such an opening, at rest or not.
     pub(super) fn knows(&self, opening: &OpeningId) -> bool {
-        self.openings.contains_key(opening) || self.resting.contains_key(opening)
+        self.openings.contains_key(opening) || self.evicted.contains_key(opening)
     }
 
     /// Whether it is at rest.
-    pub(super) fn rests(&self, opening: &OpeningId) -> bool {
-        self.resting.contains_key(opening)
+    pub(super) fn is_evicted(&self, opening: &OpeningId) -> bool {
+        self.evicted.contains_key(opening)
     }
 
     /// The openings that are at rest.
-    pub fn resting(&self) -> impl Iterator<Item = &OpeningId> {
-        self.resting.keys()
+    pub fn evicted(&self) -> impl Iterator<Item = &OpeningId> {
+        self.evicted.keys()
     }
 
     fn taken_over(&mut self, at: Timestamp) {

@@ -223,7 +223,7 @@ impl WriterThread {
                 if partition.next_tick() <= now {
                     partition.tick(now, rand::random());
                 }
-                partition.rest(now);
+                partition.evict(now);
                 if partition.id == KeysChanged::PARTITION {
                     self.writers.update_keys(|published| partition.publish_keys(published));
                 }

@@ -13,7 +13,7 @@ use tempfile::TempDir;
 use tower::ServiceExt;
 use usher_command::claims::Claims;
 use usher_command::draw_keys::DrawKeys;
-use usher_command::http::{CommandState, Forwarder, JoinRates, router};
+use usher_command::http::{CommandState, Forwarder, JoinRateLimits, router};
 use usher_command::writer::{WriterConfig, WriterThreads, Writers};
 use usher_http::auth::{KeyConfig, KeyKind, Keys};
 use usher_http::cors::Cors;
@@ -46,29 +46,29 @@ impl Instance {
 
     /// The same with other settings of the writer.
     pub(crate) async fn with(set: impl FnOnce(&mut WriterConfig)) -> Self {
-        Self::with_guards(Claims::none(), JoinRates::unlimited(), set).await
+        Self::with_guards(Claims::none(), JoinRateLimits::unlimited(), set).await
     }
 
     /// The same, taking entry claims.
     pub(crate) async fn with_claims(claims: Claims, set: impl FnOnce(&mut WriterConfig)) -> Self {
-        Self::with_guards(claims, JoinRates::unlimited(), set).await
+        Self::with_guards(claims, JoinRateLimits::unlimited(), set).await
     }
 
     /// One that takes so many joins.
-    pub(crate) async fn with_rates(rates: impl Into<Arc<JoinRates>>) -> Self {
-        Self::with_guards(Claims::none(), rates, |_| {}).await
+    pub(crate) async fn with_limits(limits: impl Into<Arc<JoinRateLimits>>) -> Self {
+        Self::with_guards(Claims::none(), limits, |_| {}).await
     }
 
     async fn with_guards(
         claims: Claims,
-        rates: impl Into<Arc<JoinRates>>,
+        limits: impl Into<Arc<JoinRateLimits>>,
         set: impl FnOnce(&mut WriterConfig),
     ) -> Self {
         let directory = TempDir::new().unwrap();
         let log = embedded(directory.path());
         let mut config = writer_config("http://127.0.0.1:1");
         set(&mut config);
-        let mut instance = Self::made_of(log, config, None, claims, rates);
+        let mut instance = Self::made_of(log, config, None, claims, limits);
         instance._directory = Some(directory);
         instance.own_everything().await;
         instance
@@ -76,17 +76,17 @@ impl Instance {
 
     /// One over `log`, which owns nothing yet.
     pub(crate) fn over(log: Arc<dyn Log>, config: WriterConfig, forwarder: Option<Forwarder>) -> Self {
-        Self::over_with_rates(log, config, forwarder, JoinRates::unlimited())
+        Self::over_with_limits(log, config, forwarder, JoinRateLimits::unlimited())
     }
 
     /// The same, taking so many joins.
-    pub(crate) fn over_with_rates(
+    pub(crate) fn over_with_limits(
         log: Arc<dyn Log>,
         config: WriterConfig,
         forwarder: Option<Forwarder>,
-        rates: JoinRates,
+        limits: JoinRateLimits,
     ) -> Self {
-        Self::made_of(log, config, forwarder, Claims::none(), rates)
+        Self::made_of(log, config, forwarder, Claims::none(), limits)
     }
 
     fn made_of(
@@ -94,12 +94,12 @@ impl Instance {
         config: WriterConfig,
         forwarder: Option<Forwarder>,
         claims: Claims,
-        rates: impl Into<Arc<JoinRates>>,
+        limits: impl Into<Arc<JoinRateLimits>>,
     ) -> Self {
         let draw_keys = Arc::clone(&config.draw_keys);
         let writers = WriterThreads::start(config, Arc::clone(&log)).unwrap();
         let passes = Arc::new(passes("usher", 'p'));
-        let (claims, join_rates) = (Arc::new(claims), rates.into());
+        let (claims, join_rates) = (Arc::new(claims), limits.into());
         let writers_of = writers.writers();
         let receipts = Some(Arc::new(receipts()));
         let state = CommandState {

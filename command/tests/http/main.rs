@@ -23,7 +23,7 @@ mod payments;
 mod presence;
 mod problems;
 mod queue;
-mod rates;
+mod rate_limit;
 mod receipts;
 mod scenes;
 mod showings;

@@ -264,7 +264,7 @@ impl Bench {
         self.now = now;
         for node in 0..self.nodes.len() {
             self.nodes[node].partition.tick(now, 7);
-            self.nodes[node].partition.rest(now);
+            self.nodes[node].partition.evict(now);
             self.carry_out(node);
         }
     }

@@ -4,15 +4,15 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod answering;
+mod apply_errors;
 mod archiving;
 mod asks;
 mod bench;
 mod counting;
+mod eviction;
 mod formats;
 mod keys;
-mod misfits;
 mod moving;
-mod resting;
 mod snapshots;
 mod taking_over;
 mod threads;

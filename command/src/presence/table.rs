@@ -19,7 +19,7 @@ const AGAIN_S: u32 = 2;
 
 /// Who of one opening is there.
 #[derive(Debug)]
-pub(super) struct Room {
+pub(super) struct PresenceTable {
     /// Made anew in each process: tickets are chosen by strangers.
     hasher: RandomState,
     shards: [Mutex<Shard>; SHARDS],
@@ -35,9 +35,9 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl Room {
+impl PresenceTable {
     pub(super) fn new(rules: Rules) -> Self {
-        let room = Self {
+        let table = Self {
             hasher: RandomState::new(),
             shards: Default::default(),
             back: Mutex::default(),
@@ -46,8 +46,8 @@ impl Room {
             serving_number: AtomicU32::new(0),
             over: AtomicBool::new(false),
         };
-        room.follow(rules);
-        room
+        table.follow(rules);
+        table
     }
 
     /// Makes room for `tickets` in all.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use usher_command::writer::{Place, WriterConfig};
+use usher_command::writer::{LogLocation, WriterConfig};
 use usher_events::event::{Event, HoldReleased, ReleasedHold, WriterClaimed};
 use usher_events::ids::{CommandId, Hash, HoldId};
 use usher_log::record::{Headers, Record, encode};
@@ -53,7 +53,7 @@ fn a_record_that_does_not_fit_stops_its_partition_until_an_operator_names_it() {
         bench.fault(late)
     );
     assert!(!bench.partition(late).caught_up(), "and no snapshot is taken of it");
-    let told = BTreeSet::from([Place { partition: 0, offset }]);
+    let told = BTreeSet::from([LogLocation { partition: 0, offset }]);
     let told = bench.add(WriterConfig { pass_over: told, ..config() });
     bench.serve(told);
     let chained = &bench.partition(told).state().openings[&opening()];

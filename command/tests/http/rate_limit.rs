@@ -9,7 +9,7 @@ use futures::future::join_all;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use tower::ServiceExt;
-use usher_command::http::{Forwarder, JoinRates};
+use usher_command::http::{Forwarder, JoinRateLimits};
 use usher_events::ids::Ticket;
 use usher_http::peer::{Peer, Proxies};
 use usher_log::simulated::SimulatedLog;
@@ -22,9 +22,9 @@ use crate::scenes::{CONCERT, admit, enter, join, leave, opening, schedule};
 const HOME: &str = "192.0.2.1";
 const SCHOOL: &str = "192.0.2.2";
 
-fn two_from_each_address(trusted: &[&str]) -> JoinRates {
+fn two_from_each_address(trusted: &[&str]) -> JoinRateLimits {
     let trusted: Vec<String> = trusted.iter().map(|network| (*network).to_owned()).collect();
-    JoinRates::new(Some(2), 0, Proxies::new(&trusted).unwrap())
+    JoinRateLimits::new(Some(2), 0, Proxies::new(&trusted).unwrap())
 }
 
 impl Instance {
@@ -52,7 +52,7 @@ fn too_many(answer: Answer, limit: &str) -> Value {
 
 #[tokio::test]
 async fn an_address_that_sends_too_many_joins_is_told_when_to_come_again_and_others_are_not() {
-    let instance = Instance::with_rates(two_from_each_address(&[])).await;
+    let instance = Instance::with_limits(two_from_each_address(&[])).await;
     instance.open().await;
     let first = instance.send_from(HOME, &join(&visitor('a'))).await;
     assert_eq!(header(&first, "ratelimit-policy"), r#""address";q=2;w=60"#);
@@ -68,7 +68,7 @@ async fn an_address_that_sends_too_many_joins_is_told_when_to_come_again_and_oth
 
 #[tokio::test]
 async fn only_joins_are_counted() {
-    let instance = Instance::with_rates(two_from_each_address(&[])).await;
+    let instance = Instance::with_limits(two_from_each_address(&[])).await;
     instance.open().await;
     instance.send_from(HOME, &join(&visitor('a'))).await.expect(201);
     instance.send_from(HOME, &admit(1, 1)).await.expect(201);
@@ -83,7 +83,7 @@ async fn only_joins_are_counted() {
 
 #[tokio::test]
 async fn an_opening_takes_so_many_joins_in_a_second_whoever_sends_them() {
-    let instance = Instance::with_rates(JoinRates::new(Some(0), 3, Proxies::default())).await;
+    let instance = Instance::with_limits(JoinRateLimits::new(Some(0), 3, Proxies::default())).await;
     instance.open().await;
     let calls: Vec<Call> = ('a'..='z').map(|letter| join(&visitor(letter))).collect();
     let answers = join_all(calls.iter().cycle().take(200).map(|call| instance.send(call))).await;
@@ -98,7 +98,7 @@ async fn an_opening_takes_so_many_joins_in_a_second_whoever_sends_them() {
 
 #[tokio::test]
 async fn an_opening_is_limited_under_every_spelling_of_its_path() {
-    let instance = Instance::with_rates(JoinRates::new(Some(0), 3, Proxies::default())).await;
+    let instance = Instance::with_limits(JoinRateLimits::new(Some(0), 3, Proxies::default())).await;
     instance.open().await;
     let spelled = |letter| {
         let mut call = join(&visitor(letter));
@@ -112,8 +112,8 @@ async fn an_opening_is_limited_under_every_spelling_of_its_path() {
 }
 
 /// Which proxy is told of, if one is.
-async fn unlisted(rates: &JoinRates) -> Option<String> {
-    let told = tokio::time::timeout(Duration::from_millis(1), rates.unlisted_proxy()).await;
+async fn unlisted(limits: &JoinRateLimits) -> Option<String> {
+    let told = tokio::time::timeout(Duration::from_millis(1), limits.unlisted_proxy()).await;
     told.ok().map(|address| address.to_string())
 }
 
@@ -123,17 +123,17 @@ async fn a_proxy_that_is_not_configured_is_told_of_where_it_has_visitors_share_a
     let cases: [(&[&str], &str, Option<&str>); 3] =
         [(&[], "10.1.2.3", Some("10.1.2.3")), (&["10.0.0.0/8"], "10.1.2.3", None), (&[], HOME, None)];
     for (trusted, peer, told) in cases {
-        let rates = Arc::new(two_from_each_address(trusted));
-        let instance = Instance::with_rates(Arc::clone(&rates)).await;
+        let limits = Arc::new(two_from_each_address(trusted));
+        let instance = Instance::with_limits(Arc::clone(&limits)).await;
         instance.open().await;
         instance.send_from(peer, &join(&visitor('a'))).await.expect(201);
-        assert_eq!(unlisted(&rates).await, None);
+        assert_eq!(unlisted(&limits).await, None);
         instance.send_from(peer, &through('b')).await.expect(201);
-        assert_eq!(unlisted(&rates).await.as_deref(), told, "{peer}");
+        assert_eq!(unlisted(&limits).await.as_deref(), told, "{peer}");
         if peer == HOME {
             // They may have made it up, until somebody is refused for it.
             too_many(instance.send_from(peer, &through('c')).await, "address");
-            assert_eq!(unlisted(&rates).await.as_deref(), Some(HOME));
+            assert_eq!(unlisted(&limits).await.as_deref(), Some(HOME));
         }
     }
 }
@@ -143,7 +143,12 @@ async fn owner_and_other(trusted: &[&str]) -> (Instance, Instance) {
     let log = SimulatedLog::new(PARTITIONS);
     let instance = |node, address: &str| {
         let (config, forwarder) = (writer_config(address), Some(Forwarder::new(PARTITIONS, TIMEOUT)));
-        Instance::over_with_rates(Arc::new(log.node(node)), config, forwarder, two_from_each_address(trusted))
+        Instance::over_with_limits(
+            Arc::new(log.node(node)),
+            config,
+            forwarder,
+            two_from_each_address(trusted),
+        )
     };
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let owner = instance(0, &format!("http://{}", listener.local_addr().unwrap()));
@@ -198,7 +203,7 @@ async fn who_has_a_trusted_proxy_say_that_they_passed_it_on_is_counted() {
 
 #[tokio::test]
 async fn whom_a_trusted_proxy_asks_for_is_counted_and_not_the_proxy() {
-    let instance = Instance::with_rates(two_from_each_address(&["10.0.0.0/8"])).await;
+    let instance = Instance::with_limits(two_from_each_address(&["10.0.0.0/8"])).await;
     instance.open().await;
     let asks_for = |letter, address| join(&visitor(letter)).header("x-forwarded-for", address);
     for (address, letters) in [(HOME, ['a', 'b']), (SCHOOL, ['c', 'd'])] {
@@ -212,7 +217,7 @@ async fn whom_a_trusted_proxy_asks_for_is_counted_and_not_the_proxy() {
 /// An opening whose lobby takes `most`, with what holds where nothing is
 /// configured.
 async fn lobby_for(most: u32) -> Instance {
-    let instance = Instance::with_rates(JoinRates::new(None, 0, Proxies::default())).await;
+    let instance = Instance::with_limits(JoinRateLimits::new(None, 0, Proxies::default())).await;
     let mut body = opening(3_600);
     body["policy"]["max_tickets"] = json!(most);
     instance.send(&schedule(&body)).await.expect(201);

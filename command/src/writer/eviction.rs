@@ -13,6 +13,9 @@ use super::replies::Submitted;
 use super::state::Chained;
 use crate::presence::{Change, What};
 
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_command::writer::rest";
+
 /// So long after its last event a closed opening rests, in milliseconds.
 /// Payments of its last minutes are over by then, mostly.
 const QUIET_MS: i64 = 60_000;
@@ -24,7 +27,7 @@ const AT_ONCE: usize = 20_000;
 
 /// What there is to put away.
 #[derive(Debug, Default)]
-pub(super) struct Rest {
+pub(super) struct Eviction {
     /// When it was last looked which openings rest.
     looked_at: Timestamp,
     /// Those that shall.
@@ -35,7 +38,7 @@ pub(super) struct Rest {
     is_full: bool,
 }
 
-impl Rest {
+impl Eviction {
     /// Has it looked at once which openings rest.
     pub(super) fn look_again(&mut self) {
         self.looked_at = Timestamp(0);
@@ -45,52 +48,53 @@ impl Rest {
 impl<T> Partition<T> {
     /// Puts closed openings that rest away, a few at a time. Of those that stay
     /// in memory, for want of a shelf, only the working copies go.
-    pub fn rest(&mut self, now: Timestamp) {
-        if now.ms_since(self.rest.looked_at) >= QUIET_MS {
-            self.rest.looked_at = now;
-            self.look_who_rests(now);
+    pub fn evict(&mut self, now: Timestamp) {
+        if now.ms_since(self.eviction.looked_at) >= QUIET_MS {
+            self.eviction.looked_at = now;
+            self.find_evictable(now);
         }
         let Some(shelf) = &self.config.shelf else { return };
-        let (mut room, mut changes) = (AT_ONCE, Vec::new());
-        while room > 0
-            && let Some(opening) = self.rest.next.pop()
+        let (mut budget, mut changes) = (AT_ONCE, Vec::new());
+        while budget > 0
+            && let Some(opening) = self.eviction.next.pop()
         {
             // Somebody may have come meanwhile.
             let Some(chained) = self.confirmed.openings.get(&opening) else { continue };
-            if self.working.contains_key(&opening) || !rests(chained, now) {
+            if self.working.contains_key(&opening) || !is_evictable(chained, now) {
                 continue;
             }
-            room = room.saturating_sub(1 + chained.opening.size());
+            budget = budget.saturating_sub(1 + chained.opening.size());
             match self.confirmed.shelve(&opening, shelf) {
                 Ok(()) => changes.push(Change { opening, what: vec![What::Rests] }),
                 Err(fault) => {
-                    if !std::mem::replace(&mut self.rest.is_full, true) {
+                    if !std::mem::replace(&mut self.eviction.is_full, true) {
                         warn!(
-                            partition = self.id, %fault,
+                            target: LOG_TARGET, partition = self.id, %fault,
                             "cannot evict closed openings to disk; keeping them in memory"
                         );
                     }
-                    return self.rest.next.clear();
+                    return self.eviction.next.clear();
                 }
             }
-            self.rest.is_full = false;
+            self.eviction.is_full = false;
         }
         if !changes.is_empty() && self.serving() {
             self.outputs.push(Output::Changed(changes, self.confirmed.position));
         }
     }
 
-    fn look_who_rests(&mut self, now: Timestamp) {
+    fn find_evictable(&mut self, now: Timestamp) {
         let confirmed = &self.confirmed.openings;
         self.working.retain(|opening, copy| {
-            !rests(copy, now) || confirmed.get(opening).is_none_or(|confirmed| confirmed.seq != copy.seq)
+            !is_evictable(copy, now)
+                || confirmed.get(opening).is_none_or(|confirmed| confirmed.seq != copy.seq)
         });
-        let Rest { woken, next, .. } = &mut self.rest;
+        let Eviction { woken, next, .. } = &mut self.eviction;
         woken.retain(|_, at| now.ms_since(*at) < AWAKE_MS);
-        let rest = confirmed
+        let evictable = confirmed
             .iter()
-            .filter(|(opening, chained)| rests(chained, now) && !woken.contains_key(*opening));
-        *next = rest.map(|(opening, _)| opening.clone()).collect();
+            .filter(|(opening, chained)| is_evictable(chained, now) && !woken.contains_key(*opening));
+        *next = evictable.map(|(opening, _)| opening.clone()).collect();
     }
 
     /// Has a command's opening in memory; none when the command waits until the
@@ -100,7 +104,7 @@ impl<T> Partition<T> {
         submitted: Box<Submitted<T>>,
         now: Timestamp,
     ) -> Option<Box<Submitted<T>>> {
-        if !self.confirmed.rests(&submitted.opening) {
+        if !self.confirmed.is_evicted(&submitted.opening) {
             return Some(submitted);
         }
         let opening = submitted.opening.clone();
@@ -114,7 +118,7 @@ impl<T> Partition<T> {
         match self.confirmed.wake(opening) {
             Ok(woken) => {
                 if woken {
-                    self.rest.woken.insert(opening.clone(), now);
+                    self.eviction.woken.insert(opening.clone(), now);
                 }
                 true
             }
@@ -127,7 +131,7 @@ impl<T> Partition<T> {
 
     fn lost(&mut self, opening: &OpeningId, fault: &Fault, now: Timestamp) {
         error!(
-            partition = self.id, %opening, %fault,
+            target: LOG_TARGET, partition = self.id, %opening, %fault,
             "failed to reload an evicted opening from disk; replaying the log"
         );
         self.over(now);
@@ -141,7 +145,7 @@ impl<T> Partition<T> {
 }
 
 /// Whether nothing happens to it any more, for all that is known.
-fn rests(chained: &Chained, now: Timestamp) -> bool {
+fn is_evictable(chained: &Chained, now: Timestamp) -> bool {
     let Chained { opening, last_at, .. } = chained;
     opening.state() == OpeningState::Closed
         && opening.next_due(now).is_none()

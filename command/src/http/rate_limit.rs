@@ -30,7 +30,7 @@ const CROWD_SPREAD_S: u64 = 15;
 
 /// The limits of joining, and what was used of them lately.
 #[derive(Debug, Default)]
-pub struct JoinRates {
+pub struct JoinRateLimits {
     by_address: Option<ByAddress>,
     by_opening: Option<Rate>,
     proxies: Proxies,
@@ -45,7 +45,7 @@ enum ByAddress {
     Usual(Box<Shares>),
 }
 
-impl JoinRates {
+impl JoinRateLimits {
     /// Without any limit.
     pub fn unlimited() -> Self {
         Self::default()
@@ -113,45 +113,45 @@ fn is_join(request: &Request) -> bool {
 /// Takes so many joins from one address. An instance that passed one on says
 /// whose it is.
 pub(super) async fn by_address(
-    State(rates): State<Arc<JoinRates>>,
+    State(limits): State<Arc<JoinRateLimits>>,
     request: Request,
     next: Next,
 ) -> Response {
-    let (Some(by_address), true) = (&rates.by_address, is_join(&request)) else {
+    let (Some(by_address), true) = (&limits.by_address, is_join(&request)) else {
         return next.run(request).await;
     };
     let Some(&ConnectInfo(Peer(peer))) = request.extensions().get() else { return next.run(request).await };
     match by_address {
         ByAddress::Configured(rate) => {
-            let client = rates.proxies.client(peer, request.headers());
+            let client = limits.proxies.client(peer, request.headers());
             let asks_for_others = client == peer && origin::asks_for_others(request.headers());
             let left = rate.take(&household(client));
             // Nobody comes from the Internet with a private address.
             if left.wait.is_some() && (asks_for_others || origin::is_private(client)) {
-                rates.unlisted.refused(client);
+                limits.unlisted.refused(client);
             }
             let answer = rate.answer(left, request, next).await;
             // A stranger may say so, too, and harms nobody but themselves.
             let harms = origin::is_private(peer) || answer.status() == StatusCode::TOO_MANY_REQUESTS;
             if asks_for_others && harms {
-                rates.unlisted.met(peer);
+                limits.unlisted.met(peer);
             }
             answer
         }
         ByAddress::Usual(shares) => {
-            let origin = Origin::of(&rates.proxies, peer, request.headers());
-            shares.pass(origin, &rates.unlisted, request, next).await
+            let origin = Origin::of(&limits.proxies, peer, request.headers());
+            shares.pass(origin, &limits.unlisted, request, next).await
         }
     }
 }
 
 /// Takes so many joins into one opening.
 pub(super) async fn by_opening(
-    State(rates): State<Arc<JoinRates>>,
+    State(limits): State<Arc<JoinRateLimits>>,
     request: Request,
     next: Next,
 ) -> Response {
-    match &rates.by_opening {
+    match &limits.by_opening {
         Some(rate) if is_join(&request) => match forward::opening_of(request.uri()) {
             Some(opening) => rate.pass(&opening, request, next).await,
             None => next.run(request).await,
@@ -166,7 +166,7 @@ mod tests {
 
     #[test]
     fn no_limit_is_what_somebody_says_and_not_what_holds_when_nobody_does() {
-        let limits = |said| JoinRates::new(said, 0, Proxies::default()).limit_addresses();
+        let limits = |said| JoinRateLimits::new(said, 0, Proxies::default()).limit_addresses();
         assert_eq!([None, Some(0), Some(1)].map(limits), [true, false, true]);
     }
 

@@ -37,7 +37,7 @@ fn ask(pauses: &'static [i64], payments: u32) -> impl Strategy<Value = Ask> {
 }
 
 /// An evening, and who comes after its end.
-fn evening() -> impl Strategy<Value = (Vec<Ask>, Vec<Ask>)> {
+fn history() -> impl Strategy<Value = (Vec<Ask>, Vec<Ask>)> {
     let busy = prop::collection::vec(ask(&[0, 1, 20], 2), 10..40);
     (busy, prop::collection::vec(ask(&[5, 61, 3_700, 3_700], 20), 5..25))
 }
@@ -86,7 +86,7 @@ fn played(before: Vec<Ask>, after: Vec<Ask>, met: &mut BTreeMap<&'static str, us
     bench.done(0, Command::Close);
     for (key, Ask { after_s, command }) in (1_000..).zip(after) {
         pass(&mut bench, after_s);
-        let rests = bench.partition(0).state().resting().count() == 1;
+        let is_evicted = bench.partition(0).state().evicted().count() == 1;
         let (opening, last_at) = told_by_log(&bench);
         let mut asked = request(command.clone(), key);
         asked.now = bench.now.max(last_at);
@@ -115,7 +115,7 @@ fn played(before: Vec<Ask>, after: Vec<Ask>, met: &mut BTreeMap<&'static str, us
             }
             (decided, reply) => panic!("{command:?} led to {decided:?}, and was answered {reply:?}"),
         };
-        if rests {
+        if is_evicted {
             *met.entry(kind).or_default() += 1;
         }
     }
@@ -125,7 +125,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 64, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn whoever_comes_to_a_closed_opening_is_answered_as_if_it_had_never_rested((before, after) in evening()) {
+    fn whoever_comes_to_a_closed_opening_is_answered_as_if_it_had_never_rested((before, after) in history()) {
         played(before, after, &mut BTreeMap::new());
     }
 }
@@ -135,7 +135,7 @@ proptest! {
 fn those_who_come_while_it_rests_are_of_every_kind() {
     let (mut runner, mut met) = (TestRunner::deterministic(), BTreeMap::new());
     for _ in 0..64 {
-        let (before, after) = evening().new_tree(&mut runner).unwrap().current();
+        let (before, after) = history().new_tree(&mut runner).unwrap().current();
         played(before, after, &mut met);
     }
     for kind in ["BookingConfirmed", "BookingCancelled", "RefundDue", "again", "refused"] {
@@ -147,7 +147,7 @@ fn those_who_come_while_it_rests_are_of_every_kind() {
 fn in_memory(bench: &mut Bench) -> usize {
     let partition = bench.partition(0);
     let copies = partition.state().openings.len() + partition.working_copies();
-    assert_eq!(partition.state().resting().count(), usize::from(copies == 0), "it is somewhere");
+    assert_eq!(partition.state().evicted().count(), usize::from(copies == 0), "it is somewhere");
     copies
 }
 

@@ -6,6 +6,9 @@ use std::sync::{Mutex, PoisonError};
 use tokio::sync::watch;
 use tracing::warn;
 
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_command::http::rates::unlisted";
+
 /// The first such proxy that was met, if one was.
 #[derive(Debug, Default)]
 pub(super) struct Unlisted {
@@ -24,7 +27,7 @@ impl Unlisted {
             is_first
         });
         if is_first {
-            warn!(%address, "many joins through a suspected proxy share one rate limit; if it is yours, add it to \
+            warn!(target: LOG_TARGET, %address, "many joins through a suspected proxy share one rate limit; if it is yours, add it to \
                 `limits.trusted_proxies`");
         }
     }

@@ -12,7 +12,7 @@ use super::state::{Archived, Chained, PartitionState};
 /// An opening on a shelf, with what is needed of it unasked. `S` says where on
 /// the shelf it is.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(super) struct Resting<S = Shelved> {
+pub(super) struct Evicted<S = Shelved> {
     pub(super) opening: S,
     halls: HallsOf,
     seq: u64,
@@ -24,7 +24,7 @@ pub(super) struct Resting<S = Shelved> {
     pub(super) archived_from: Option<Timestamp>,
 }
 
-impl Resting {
+impl Evicted {
     /// Puts an opening on `shelf`; `halls` are those that are there.
     pub(super) fn of(chained: &mut Chained, halls: &mut Halls, shelf: &Shelf) -> Result<Self, Fault> {
         let Chained { opening, seq, chain, last_at } = chained;
@@ -47,11 +47,11 @@ impl Resting {
     }
 }
 
-impl<S> Resting<S> {
+impl<S> Evicted<S> {
     /// The same where another shelf has it.
-    pub(super) fn at<T>(self, at: impl FnOnce(S) -> Result<T, Fault>) -> Result<Resting<T>, Fault> {
+    pub(super) fn at<T>(self, at: impl FnOnce(S) -> Result<T, Fault>) -> Result<Evicted<T>, Fault> {
         let Self { opening, halls, seq, chain, last_at, over_at, archived_from } = self;
-        Ok(Resting { opening: at(opening)?, halls, seq, chain, last_at, over_at, archived_from })
+        Ok(Evicted { opening: at(opening)?, halls, seq, chain, last_at, over_at, archived_from })
     }
 
     /// Its halls' plans.
@@ -69,9 +69,9 @@ impl PartitionState {
     /// Puts an opening on `shelf`. No timer of it may be to come.
     pub(super) fn shelve(&mut self, opening: &OpeningId, shelf: &Shelf) -> Result<(), Fault> {
         if let Some(chained) = self.openings.get_mut(opening) {
-            let resting = Resting::of(chained, &mut self.halls, shelf)?;
+            let evicted = Evicted::of(chained, &mut self.halls, shelf)?;
             self.openings.remove(opening);
-            self.resting.insert(opening.clone(), resting);
+            self.evicted.insert(opening.clone(), evicted);
         }
         Ok(())
     }
@@ -79,9 +79,9 @@ impl PartitionState {
     /// Has `opening` in memory, if there is one; whether it was at rest. Takeovers
     /// that it slept through change nothing: no deadline of it is to come.
     pub fn wake(&mut self, opening: &OpeningId) -> Result<bool, Fault> {
-        let Some(resting) = self.resting.get(opening) else { return Ok(false) };
-        let chained = resting.take(&mut self.halls)?;
-        self.resting.remove(opening);
+        let Some(evicted) = self.evicted.get(opening) else { return Ok(false) };
+        let chained = evicted.take(&mut self.halls)?;
+        self.evicted.remove(opening);
         self.openings.insert(opening.clone(), chained);
         Ok(true)
     }

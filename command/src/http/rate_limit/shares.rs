@@ -19,6 +19,9 @@ use super::rate::{Left, Rate};
 use super::unlisted::Unlisted;
 use super::{CROWD_SPREAD_S, household};
 
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_command::http::rates::shares";
+
 /// Joins of one address in an hour, also all at once: a school of 2,000 may all
 /// join within a minute, each of them five times. By the hour and not by the
 /// minute, since a lobby may be open for days: at this rate two million places
@@ -67,7 +70,7 @@ impl Shares {
                 let (rate, left) = self.of_visitor(address);
                 if left.wait.is_some() {
                     self.refused.call_once(|| {
-                        warn!(%address, "an address exceeded the join rate limit; if many people share it, set \
+                        warn!(target: LOG_TARGET, %address, "an address exceeded the join rate limit; if many people share it, set \
                             `limits.joins_per_address_per_minute`");
                     });
                 }
@@ -88,7 +91,7 @@ impl Shares {
                     && is_more_than_one_sends(self.networks.take(&network(address)))
                 {
                     self.unnamed.call_once(|| {
-                        warn!(%address, "many joins from a private address that has no rate limit; if it is a \
+                        warn!(target: LOG_TARGET, %address, "many joins from a private address that has no rate limit; if it is a \
                             proxy, configure it to send `X-Forwarded-For`");
                     });
                 }
