@@ -25,11 +25,11 @@ use crate::answer::Ready;
 use crate::breaker::{self, Breaker};
 use crate::cache::Cache;
 use crate::draw::Cohorts;
-use crate::filling::{self, Filling};
 use crate::halls::Notes;
 use crate::left::Reserved;
 use crate::listing::Lists;
 use crate::positions::Positions;
+use crate::rebuild_guard::{self, RebuildGuard};
 use crate::rebuilds::Rebuilds;
 use crate::sales::Sales;
 use crate::seats::Shown;
@@ -83,7 +83,7 @@ pub struct Parts {
     pub(crate) keys: Keys,
     pub(crate) config: QueryConfig,
     pub(crate) waiters: Arc<Semaphore>,
-    pub(crate) filling: Filling,
+    pub(crate) rebuild_guard: RebuildGuard,
     pub(crate) rebuilds: Rebuilds,
     pub(crate) queue_positions: Positions,
     pub(crate) booking_positions: Positions,
@@ -130,7 +130,7 @@ impl QueryState {
             keys,
             config,
             waiters: Arc::new(Semaphore::new(config.after_waiters)),
-            filling: Filling::new(config.partitions),
+            rebuild_guard: RebuildGuard::new(config.partitions),
             rebuilds: Rebuilds::new(config.partitions),
             queue_positions: Positions::new(config.partitions),
             booking_positions: Positions::new(config.partitions),
@@ -150,7 +150,7 @@ impl QueryState {
         }));
         tokio::spawn(breaker::probe(Arc::downgrade(&state.0)));
         tokio::spawn(refresh(Arc::downgrade(&state.0), announcer.listen()));
-        tokio::spawn(filling::watch(Arc::downgrade(&state.0)));
+        tokio::spawn(rebuild_guard::watch(Arc::downgrade(&state.0)));
         state
     }
 
@@ -160,7 +160,7 @@ impl QueryState {
 
     /// 404: not by `as_of`; or 503, when the view has lost what was there.
     pub(crate) fn missing(&self, what: &str, partition: Partition, position: Offset) -> Problem {
-        let has_lost = self.filling.had(partition, position).err();
+        let has_lost = self.rebuild_guard.had(partition, position).err();
         has_lost.unwrap_or_else(|| missing(what, partition, position))
     }
 }

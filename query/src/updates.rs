@@ -4,10 +4,10 @@
 //! reader that is too far behind is dropped, and comes back with the id of
 //! what it has seen.
 
+mod broadcaster;
 mod event;
 mod hub;
 mod stream;
-mod teller;
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -30,10 +30,10 @@ use utoipa_axum::routes;
 
 use crate::state::QueryState;
 
+use broadcaster::Broadcaster;
 pub(crate) use hub::Hub;
 use hub::{Permit, Topic};
 use stream::{Beginning, Seen, Stream};
-use teller::Teller;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(updates))
@@ -131,8 +131,8 @@ impl QueryState {
         let stream = Arc::new(Stream::new(self.first(opening, partition, &topic).await?));
         let beginning = stream.listen(seen);
         if let Some(changed) = self.updates.add(opening, topic, stream) {
-            let teller = Teller { opening: opening.clone(), partition, changed };
-            tokio::spawn(teller.run(Arc::downgrade(&self.0)));
+            let broadcaster = Broadcaster { opening: opening.clone(), partition, changed };
+            tokio::spawn(broadcaster.run(Arc::downgrade(&self.0)));
         }
         Ok(after_a_pause(beginning))
     }

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 /// An event as it came.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Told {
+pub(crate) struct ReceivedEvent {
     pub(crate) name: String,
     pub(crate) id: String,
     pub(crate) data: Value,
@@ -29,13 +29,13 @@ impl Listener {
     }
 
     /// What is told next; none: the connection ended.
-    pub(crate) async fn next(&mut self) -> Option<Told> {
+    pub(crate) async fn next(&mut self) -> Option<ReceivedEvent> {
         // Longer than a silent stream is: with a paused clock it costs nothing.
         let told = tokio::time::timeout(Duration::from_secs(100), self.told()).await;
         told.expect("nothing is told")
     }
 
-    async fn told(&mut self) -> Option<Told> {
+    async fn told(&mut self) -> Option<ReceivedEvent> {
         loop {
             let frame = self.body.frame().await?.unwrap().into_data().unwrap();
             let text = std::str::from_utf8(&frame).unwrap();
@@ -50,14 +50,14 @@ impl Listener {
                 self.beats += 1;
             } else {
                 let data = serde_json::from_str(&field("data").unwrap()).unwrap();
-                return Some(Told { name: field("event").unwrap(), id: field("id").unwrap(), data });
+                return Some(ReceivedEvent { name: field("event").unwrap(), id: field("id").unwrap(), data });
             }
         }
     }
 
     /// The next event, which has this name.
     #[track_caller]
-    pub(crate) fn expect(&mut self, name: &str) -> impl Future<Output = Told> {
+    pub(crate) fn expect(&mut self, name: &str) -> impl Future<Output = ReceivedEvent> {
         let from = std::panic::Location::caller();
         async move {
             let told = self.next().await.unwrap_or_else(|| panic!("{from}: the connection ended"));

@@ -45,7 +45,7 @@ fn paid_in_vain(reason: RefundReason) -> Event {
 
 /// Ann paid twice for A1 and A2, gave A1 back, was moved to A3, and came in at two doors. The house
 /// booked B1 for somebody who stayed away, and holds B2. Ben only waited.
-async fn evening_over() -> World {
+async fn opening_over() -> World {
     let world = World::after(holds(ANN)).await;
     let by_reason = [("not-inside".to_owned(), 1), ("seats-taken".to_owned(), 7)].into();
     let refused = RefusalsCounted { at: at(102), since: at(60), by_reason, by_seat: Vec::new() }.into();
@@ -101,7 +101,7 @@ async fn evening_over() -> World {
 
 #[tokio::test]
 async fn a_booking_is_found_by_whatever_the_caller_knows_of_it() {
-    let world = evening_over().await;
+    let world = opening_over().await;
     let by_ticket = format!("ticket={ANN}");
     for known in ["seat=A3", "reference=4k9mqa4", "payment_reference=pay-1", "checked_in=twice", &by_ticket] {
         let found = ask(&world, &format!("bookings?{known}")).await;
@@ -123,7 +123,7 @@ async fn a_booking_is_found_by_whatever_the_caller_knows_of_it() {
 
 #[tokio::test]
 async fn refunds_say_how_much_must_go_back_and_why_by_pages_and_in_a_file() {
-    let (world, told) = (evening_over().await, ["state", "reason", "seats", "amount"]);
+    let (world, told) = (opening_over().await, ["state", "reason", "seats", "amount"]);
     let first = ask(&world, "refunds?limit=1").await;
     assert_eq!(first["total"], 2);
     assert_eq!(fields(&first["refunds"], &told), json!([["paid", "cancelled", ["A1"], won(19_000)]]));
@@ -147,7 +147,7 @@ async fn a_file_has_everybody_once_however_many_pages_that_takes() {
 
 #[tokio::test]
 async fn a_seat_tells_whose_it_is_or_why_it_is_blocked_and_who_did_that() {
-    let world = evening_over().await;
+    let world = opening_over().await;
     let seat = async |seat: &str| ask(&world, &format!("showings/evening/seats/{seat}")).await;
     let broken = seat("A2").await;
     assert_eq!([&broken["reason"], &seat("B4").await["reason"]], ["broken", "pillar"]);
@@ -164,7 +164,7 @@ async fn a_seat_tells_whose_it_is_or_why_it_is_blocked_and_who_did_that() {
 
 #[tokio::test]
 async fn the_report_counts_what_visitors_bought_apart_from_what_the_house_booked() {
-    let world = evening_over().await;
+    let world = opening_over().await;
     let report = ask(&world, "report").await;
     let total = json!({
         "free": 10, "kept": 0, "held": 1, "booked": 2, "blocked": 3,
@@ -190,7 +190,7 @@ async fn the_report_counts_what_visitors_bought_apart_from_what_the_house_booked
 
 #[tokio::test]
 async fn a_door_reads_who_is_expected_and_nothing_else() {
-    let world = evening_over().await;
+    let world = opening_over().await;
     for path in ["bookings", "refunds", "holds", "visitors", "sales", "report", "showings/evening/seats/A1"] {
         let call = get(format!("{PREMIERE}/{path}"));
         world.send(&call).await.problem(401, "unauthorized");

@@ -49,7 +49,7 @@ impl Due {
 }
 
 /// Tells what changes in one opening.
-pub(super) struct Teller {
+pub(super) struct Broadcaster {
     pub(super) opening: OpeningId,
     pub(super) partition: Partition,
     /// Notified when something may have changed.
@@ -91,7 +91,7 @@ impl QueryState {
     }
 }
 
-impl Teller {
+impl Broadcaster {
     /// Tells what changes until nobody listens any more.
     pub(super) async fn run(self, parts: Weak<Parts>) {
         let begun =

@@ -82,9 +82,9 @@ impl Slot {
 
 /// How far all views are.
 #[derive(Debug)]
-pub(crate) struct Filling(Vec<Slot>);
+pub(crate) struct RebuildGuard(Vec<Slot>);
 
-impl Filling {
+impl RebuildGuard {
     pub(crate) fn new(partitions: u32) -> Self {
         Self((0..partitions).map(|_| Slot::default()).collect())
     }
@@ -146,14 +146,14 @@ impl Parts {
     /// Refuses an answer from views of `partition` that are being filled.
     pub(crate) async fn filled(&self, partition: Partition, views: Views) -> Result<(), Problem> {
         self.rebuilds.check(partition, views.projections())?;
-        let Err(_) = self.filling.check(partition, views) else { return Ok(()) };
-        let Some(slot) = self.filling.slot(partition) else { return Ok(()) };
+        let Err(_) = self.rebuild_guard.check(partition, views) else { return Ok(()) };
+        let Some(slot) = self.rebuild_guard.slot(partition) else { return Ok(()) };
         let _one_for_all = slot.looking.lock().await;
         let looked_at = slot.known().looked_at;
         if looked_at.is_none_or(|at| at.elapsed() >= JUST_NOW) {
             self.look_at(partition).await;
         }
-        self.filling.check(partition, views)
+        self.rebuild_guard.check(partition, views)
     }
 
     /// Looks how far the views of `partition` are; whether they are filled. That a
@@ -165,7 +165,7 @@ impl Parts {
         };
         let progress = tokio::time::timeout(SEEN_WITHIN, progress).await;
         let progress = progress.ok().and_then(Result::ok).unwrap_or_default();
-        self.filling.look(partition, &progress, Instant::now())
+        self.rebuild_guard.look(partition, &progress, Instant::now())
     }
 }
 
@@ -192,12 +192,12 @@ mod tests {
     /// What is answered after each look: at these positions of the queue view,
     /// when the log ends there, so many seconds after the first one.
     fn answered<const N: usize>(looks: [(Offset, Offset, u64); N]) -> [bool; N] {
-        let (filling, begun) = (Filling::new(1), Instant::now());
+        let (rebuild_guard, begun) = (RebuildGuard::new(1), Instant::now());
         looks.map(|(position, end, after_s)| {
             let end = Some(End { offset: end, at: Timestamp::default() });
             let progress = Progress { projection: "queue".to_owned(), position, end };
-            filling.look(0, &[progress], begun + Duration::from_secs(after_s));
-            filling.check(0, Views::Queue).is_ok()
+            rebuild_guard.look(0, &[progress], begun + Duration::from_secs(after_s));
+            rebuild_guard.check(0, Views::Queue).is_ok()
         })
     }
 
@@ -226,9 +226,9 @@ mod tests {
 
     #[test]
     fn who_cannot_be_asked_how_far_the_views_are_keeps_no_answer_back() {
-        let filling = Filling::new(1);
-        assert!(filling.check(0, Views::Both).is_err(), "nobody looked yet");
-        filling.look(0, &[], Instant::now());
-        assert!(filling.check(0, Views::Both).is_ok());
+        let rebuild_guard = RebuildGuard::new(1);
+        assert!(rebuild_guard.check(0, Views::Both).is_err(), "nobody looked yet");
+        rebuild_guard.look(0, &[], Instant::now());
+        assert!(rebuild_guard.check(0, Views::Both).is_ok());
     }
 }
