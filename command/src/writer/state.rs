@@ -9,7 +9,7 @@ use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{DecodeError, Offset, StoredRecord};
 use usher_log::tenure::{Cursor, Stamp, Verdict};
-use usher_opening::{Fact, Misfit, Numbering, Opening};
+use usher_opening::{ApplyError, Fact, Numbering, Opening};
 
 use super::evicted::Evicted;
 use super::halls::Halls;
@@ -32,7 +32,7 @@ pub struct Chained {
 
 impl Chained {
     /// Applies a valid record of this opening.
-    pub fn fold(&mut self, fact: &Fact, seq: u64, chain: Hash) -> Result<(), Misfit> {
+    pub fn fold(&mut self, fact: &Fact, seq: u64, chain: Hash) -> Result<(), ApplyError> {
         self.pass_over(fact, seq, chain);
         self.opening.fold(fact)
     }
@@ -91,7 +91,7 @@ pub enum Unfoldable {
         /// Whose.
         opening: OpeningId,
         /// What is wrong with it.
-        misfit: Misfit,
+        misfit: ApplyError,
     },
     /// Its opening is on the shelf and cannot be read back; the log has it still.
     #[error("a closed opening cannot be read back from the disk: {0}")]
@@ -213,7 +213,7 @@ impl PartitionState {
         fact: &Fact,
         seq: u64,
         chain: Hash,
-    ) -> Result<Option<&Opening>, Misfit> {
+    ) -> Result<Option<&Opening>, ApplyError> {
         if let Some(archived) = self.archived.get_mut(opening) {
             (archived.seq, archived.chain) = (seq, chain);
             return Ok(None);

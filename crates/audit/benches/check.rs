@@ -29,9 +29,9 @@ fn main() {
         }
         *took += begun.elapsed();
     });
-    for evening in 1..=10 {
+    for opening in 1..=10 {
         let (records, before) = (log.offset, judged.borrow().1);
-        log.plays(evening, VISITORS * 3 / 10);
+        log.plays(opening, VISITORS * 3 / 10);
         let took = judged.borrow().1 - before;
         let million = took.as_secs_f64() * 1e6 / (log.offset - records) as f64;
         println!("{} events; a million took {million:.2} s; {} MiB at most", log.offset, most_memory_mib());

@@ -11,8 +11,8 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
 
+use crate::published_heads::{Head, PublishedHeads};
 use crate::referee::{Broken, Fact, Referee};
-use crate::told::{Head, Told};
 
 /// So many void records of an opening are remembered, should one be obeyed.
 const VOIDS: usize = 16;
@@ -191,7 +191,7 @@ pub struct Judge {
     chains: HashMap<OpeningId, Chain>,
     only: Option<OpeningId>,
     pass_over: Vec<(Partition, Offset)>,
-    told: Told,
+    published: PublishedHeads,
     /// Records read, and those of them that count for nobody.
     pub records: u64,
     pub void: u64,
@@ -207,7 +207,7 @@ impl Judge {
     /// Somebody was told so of the log: it has to say the same when it comes there.
     pub fn told(&mut self, head: Head) {
         if self.only.as_ref().is_none_or(|only| *only == head.opening) {
-            self.told.add(head);
+            self.published.add(head);
         }
     }
 
@@ -220,13 +220,13 @@ impl Judge {
     /// The same when the log has no more: what else was told is not in it.
     pub fn end(&mut self) {
         self.compare_told();
-        for head in self.told.left() {
+        for head in self.published.left() {
             self.referee.note(head.position, &head.opening, Broken::CutOff { told_seq: head.seq });
         }
     }
 
     fn compare(&mut self, partition: Partition, position: Offset) {
-        for head in self.told.due(partition, position) {
+        for head in self.published.due(partition, position) {
             let last = self.chains.get(&head.opening).map_or_else(Link::default, |chain| chain.last);
             if (last.seq, last.chain) != (head.seq, head.chain) {
                 let (told_seq, told, seq, chain) = (head.seq, head.chain, last.seq, last.chain);

@@ -4,14 +4,18 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod deprecated;
 pub mod draw;
 pub mod halls;
 pub mod history;
 pub mod judge;
+pub mod published_heads;
 pub mod referee;
 pub mod report;
 pub mod tables;
-pub mod told;
 pub mod what_if;
 pub mod why;
 pub mod words;
+
+#[allow(deprecated)]
+pub use crate::deprecated::told;

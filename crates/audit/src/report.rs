@@ -14,14 +14,14 @@ macro_rules! say {
 
 mod checks;
 mod drawing;
-mod evening;
 mod figures;
-mod hand;
 mod money;
 mod order;
 mod plot;
 mod proof;
 mod seats;
+mod staff_actions;
+mod timeline;
 mod wrong;
 
 use base64::Engine as _;
@@ -120,12 +120,12 @@ impl Page<'_> {
             self.halls(),
             self.broken(),
             self.checks(),
-            self.evening(),
+            self.timeline(),
             self.order(),
             self.draw(),
             self.seats(),
             self.money(),
-            self.hand(),
+            self.staff_actions(),
             self.wrong(),
             self.proof(),
             "</main>\n".to_owned(),

@@ -1,7 +1,7 @@
 //! An opening as tables: the same names, columns and meaning as the analysts'
 //! views in Postgres (`migrations/0009_seat_events.sql` and later).
 
-mod evenings;
+mod openings;
 mod seats;
 mod times;
 
@@ -121,9 +121,9 @@ pub fn all(history: &History) -> Vec<Table<'_>> {
         seats::holds(history),
         seats::wanted(history),
         seats::sales(history),
-        evenings::sell_through(history),
-        evenings::evenings(history),
-        evenings::estimates(history),
+        openings::sell_through(history),
+        openings::openings(history),
+        openings::estimates(history),
     ]
 }
 

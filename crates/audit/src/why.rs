@@ -12,9 +12,12 @@ use usher_events::time::Timestamp;
 use crate::history::{History, Moment};
 use crate::words::Clock;
 
+#[allow(deprecated)]
+pub use crate::deprecated::{Teller, Told};
+
 /// A sentence, and where the log says so.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Told {
+pub struct Statement {
     pub when: Moment,
     pub event: &'static str,
     pub says: String,
@@ -24,7 +27,7 @@ pub struct Told {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Story {
     pub title: String,
-    pub told: Vec<Told>,
+    pub told: Vec<Statement>,
     /// What follows from it.
     pub ends: Vec<String>,
 }
@@ -44,14 +47,14 @@ pub enum Unknown {
 
 /// Tells stories of one opening.
 #[derive(Debug, Clone, Copy)]
-pub struct Teller<'a> {
+pub struct Explainer<'a> {
     pub history: &'a History,
     pub clock: &'a Clock,
 }
 
-impl Teller<'_> {
-    fn told(&self, when: Moment, event: &'static str, says: String) -> Told {
-        Told { when, event, says }
+impl Explainer<'_> {
+    fn told(&self, when: Moment, event: &'static str, says: String) -> Statement {
+        Statement { when, event, says }
     }
 
     /// How somebody is named: by their number, where they have one.
@@ -80,7 +83,7 @@ impl Story {
     pub fn text(&self, clock: &Clock, partition: u32) -> String {
         let mut text = format!("{}\n\n", self.title);
         let mut day = String::new();
-        for Told { when, event, says } in &self.told {
+        for Statement { when, event, says } in &self.told {
             let today = clock.day(when.at);
             if today != day {
                 text += &format!("{today}, {}\n", clock.offset(when.at));
@@ -96,7 +99,7 @@ impl Story {
     }
 }
 
-impl fmt::Display for Told {
+impl fmt::Display for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.says)
     }

@@ -5,7 +5,7 @@ use usher_events::ids::AdmissionId;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-use super::{Decision, MAX_MEMBERS, Misfit, Opening, Refusal};
+use super::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal};
 
 /// Automatic admissions of one opening are at least this far apart, in
 /// milliseconds, so that under load one event lists many.
@@ -161,7 +161,7 @@ impl Opening {
         self.policy = event.policy.clone();
     }
 
-    pub(super) fn admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), Misfit> {
+    pub(super) fn admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {
         for admitted in &event.admitted {
             self.queue.set_state_of(&admitted.ticket, TicketState::Admitted)?;
             self.queue.set_deadline_of(&admitted.ticket, event.enter_by);

@@ -6,7 +6,7 @@ use usher_events::ids::{CheckInId, ShowingId};
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::schedule::check_text;
-use super::{Decision, Misfit, Opening, Refusal, Resource};
+use super::{ApplyError, Decision, Opening, Refusal, Resource};
 
 /// The most that are kept of one booking: beyond, a copied ticket is no news.
 const MAX_CHECK_INS: usize = 16;
@@ -86,8 +86,8 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn checked_in(&mut self, event: &CheckedIn) -> Result<(), Misfit> {
-        let booking = self.bookings.get_mut(&event.booking).ok_or(Misfit::Booking(event.booking))?;
+    pub(super) fn checked_in(&mut self, event: &CheckedIn) -> Result<(), ApplyError> {
+        let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
         booking.check_ins.push(CheckIn { at: event.entered_at, door: event.door.clone() });
         Ok(())
     }

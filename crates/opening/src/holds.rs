@@ -11,7 +11,7 @@ use usher_events::time::Timestamp;
 
 use super::seats::NamedSeats;
 use super::visits::Visit;
-use super::{Decision, MAX_MEMBERS, Misfit, Opening, Refusal, Resource, as_many_as_fit};
+use super::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal, Resource, as_many_as_fit};
 
 /// The most seats of one hold, whoever has it: when all of them are swapped
 /// for as many others, one event still lists both.
@@ -337,7 +337,7 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn seats_held(&mut self, event: &SeatsHeld) -> Result<(), Misfit> {
+    pub(super) fn seats_held(&mut self, event: &SeatsHeld) -> Result<(), ApplyError> {
         let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
         self.set_seats(showing, &seats, SeatState::Held);
         let hold = Hold {
@@ -366,12 +366,12 @@ impl Opening {
         }
     }
 
-    pub(super) fn hold_swapped(&mut self, event: &HoldSwapped) -> Result<(), Misfit> {
+    pub(super) fn hold_swapped(&mut self, event: &HoldSwapped) -> Result<(), ApplyError> {
         let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
         let (_, freed) = self.find_seats(&event.showing, &event.freed)?;
         self.set_seats(showing, &freed, SeatState::Free);
         self.set_seats(showing, &seats, SeatState::Held);
-        let hold = self.holds.get_mut(&event.hold).ok_or(Misfit::Hold(event.hold))?;
+        let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
         hold.seats = seats;
         hold.max_seats = self.policy.max_seats;
         hold.swapped = true;
@@ -379,8 +379,8 @@ impl Opening {
         Ok(())
     }
 
-    pub(super) fn hold_extended(&mut self, event: &HoldExtended) -> Result<(), Misfit> {
-        let hold = self.holds.get_mut(&event.hold).ok_or(Misfit::Hold(event.hold))?;
+    pub(super) fn hold_extended(&mut self, event: &HoldExtended) -> Result<(), ApplyError> {
+        let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
         self.ending_holds.remove(&(hold.expires_at, event.hold));
         hold.expires_at = event.expires_at;
         self.ending_holds.insert((event.expires_at, event.hold));
@@ -391,16 +391,16 @@ impl Opening {
         Ok(())
     }
 
-    pub(super) fn hold_ended(&mut self, released: &ReleasedHold, state: HoldState) -> Result<(), Misfit> {
+    pub(super) fn hold_ended(&mut self, released: &ReleasedHold, state: HoldState) -> Result<(), ApplyError> {
         let (showing, seats) = self.end_hold(released.hold, state)?;
         self.set_seats(showing, &seats, SeatState::Free);
         Ok(())
     }
 
     /// Ends a live hold; its seats are the caller's to set.
-    pub(super) fn end_hold(&mut self, id: HoldId, state: HoldState) -> Result<(usize, Vec<u32>), Misfit> {
-        let person = self.first_ticket(&self.holds.get(&id).ok_or(Misfit::Hold(id))?.ticket);
-        let hold = self.holds.get_mut(&id).ok_or(Misfit::Hold(id))?;
+    pub(super) fn end_hold(&mut self, id: HoldId, state: HoldState) -> Result<(usize, Vec<u32>), ApplyError> {
+        let person = self.first_ticket(&self.holds.get(&id).ok_or(ApplyError::Hold(id))?.ticket);
+        let hold = self.holds.get_mut(&id).ok_or(ApplyError::Hold(id))?;
         hold.state = state;
         hold.payments = Vec::new();
         self.ending_holds.remove(&(hold.expires_at, id));

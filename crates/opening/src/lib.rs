@@ -9,6 +9,7 @@
 mod admission;
 mod aggregate;
 mod alternative;
+mod apply_error;
 mod archive;
 mod as_pairs;
 mod attendance;
@@ -16,12 +17,12 @@ mod best;
 mod check_ins;
 mod choosing;
 mod command;
+mod deprecated;
 mod draw;
 mod entries;
 mod halls;
 mod holds;
 mod left;
-mod misfit;
 mod moving;
 mod payments;
 mod places;
@@ -58,13 +59,15 @@ use usher_events::policy::Policy;
 use usher_events::states::{HoldState, OpeningState};
 use usher_events::time::Timestamp;
 
+#[allow(deprecated)]
+pub use crate::deprecated::Misfit;
 pub use alternative::Alternative;
+pub use apply_error::ApplyError;
 pub use check_ins::{Arrival, CheckIn};
 pub use choosing::{Best, PlaceRule, Relax};
 pub use command::{Command, Drawn, Request, Schedule, schedule_id};
 pub use draw::{HashJob, SeedNeeded, Undrawn};
 pub use entries::Numbering;
-pub use misfit::Misfit;
 pub use queue::Queue;
 pub use refusal::{KeptSeat, Refusal, SeatConflict, SeatProblem};
 pub use resource::Resource;
@@ -316,7 +319,7 @@ impl Opening {
 
     /// Applies what happened. What does not fit is applied in part at most: the
     /// opening is of no use then.
-    pub fn fold(&mut self, fact: &Fact) -> Result<(), Misfit> {
+    pub fn fold(&mut self, fact: &Fact) -> Result<(), ApplyError> {
         if Command::is_remembered(&fact.event) {
             let visitor = visitor_of(&fact.event).and_then(|ticket| self.queue.find(ticket));
             self.commands.entry(fact.command_id).or_insert(Remembered { digest: fact.digest, visitor });

@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 
 use super::schedule::check_text;
 use super::seats::Hall;
-use super::{Decision, Misfit, Opening, Refusal};
+use super::{ApplyError, Decision, Opening, Refusal};
 
 impl Opening {
     /// Gives a booking `seats` instead of its own, also after the sale. Seats may be among
@@ -63,11 +63,11 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn booking_moved(&mut self, event: &BookingMoved) -> Result<(), Misfit> {
+    pub(super) fn booking_moved(&mut self, event: &BookingMoved) -> Result<(), ApplyError> {
         let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
         self.seats_blocked(&event.showing, &event.left, event.blocked.is_some())?;
         self.set_seats(showing, &seats, SeatState::Booked);
-        self.bookings.get_mut(&event.booking).ok_or(Misfit::Booking(event.booking))?.seats = seats;
+        self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?.seats = seats;
         Ok(())
     }
 }

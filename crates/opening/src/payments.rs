@@ -6,7 +6,7 @@ use usher_events::ids::{Actor, HoldId, PaymentId, Ticket};
 use usher_events::time::Timestamp;
 
 use super::holds::Hold;
-use super::{Decision, Misfit, Opening, Refusal};
+use super::{ApplyError, Decision, Opening, Refusal};
 
 impl Opening {
     /// Somebody begins to pay for a live hold. Refused where the payment would
@@ -54,16 +54,16 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn payment_started(&mut self, event: &PaymentStarted) -> Result<(), Misfit> {
-        let hold = self.holds.get_mut(&event.hold).ok_or(Misfit::Hold(event.hold))?;
+    pub(super) fn payment_started(&mut self, event: &PaymentStarted) -> Result<(), ApplyError> {
+        let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
         hold.payments.push(event.payment);
         hold.swapped = false;
         self.seats_chosen(&event.ticket);
         Ok(())
     }
 
-    pub(super) fn payment_ended(&mut self, event: &PaymentEnded) -> Result<(), Misfit> {
-        let hold = self.holds.get_mut(&event.hold).ok_or(Misfit::Hold(event.hold))?;
+    pub(super) fn payment_ended(&mut self, event: &PaymentEnded) -> Result<(), ApplyError> {
+        let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
         hold.payments.retain(|payment| *payment != event.payment);
         Ok(())
     }

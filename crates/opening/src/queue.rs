@@ -10,10 +10,10 @@ use usher_events::ids::Ticket;
 use usher_events::ranks::Ranks;
 use usher_events::time::Timestamp;
 
-use super::Misfit;
+use super::ApplyError;
 use super::entries::{ByNumber, Entries, Entry, Numbering};
 use super::presence::TicketNow;
-use super::tickets::{Cohort, Places, Tickets};
+use super::tickets::{Cohort, IndexSet, Tickets};
 
 /// All tickets of one opening.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -35,7 +35,7 @@ pub struct Queue {
     moved: HashMap<u32, u32>,
     lobby_closed: bool,
     /// Who is in the draw's cohort, as far as the lobby tells.
-    cohort: Places,
+    cohort: IndexSet,
     /// The greatest number given, those of the cohort included.
     last_number: u32,
 }
@@ -74,7 +74,7 @@ struct Snapshot {
     leaving: BTreeSet<(Timestamp, u32)>,
     moved: HashMap<u32, u32>,
     lobby_closed: bool,
-    cohort: Places,
+    cohort: IndexSet,
     last_number: u32,
 }
 
@@ -298,11 +298,11 @@ impl Queue {
         order.insert((deadline, at));
     }
 
-    fn known(&self, ticket: &Ticket) -> Result<u32, Misfit> {
-        self.find(ticket).ok_or(Misfit::Ticket(*ticket))
+    fn known(&self, ticket: &Ticket) -> Result<u32, ApplyError> {
+        self.find(ticket).ok_or(ApplyError::Ticket(*ticket))
     }
 
-    pub(super) fn set_state_of(&mut self, ticket: &Ticket, state: TicketState) -> Result<(), Misfit> {
+    pub(super) fn set_state_of(&mut self, ticket: &Ticket, state: TicketState) -> Result<(), ApplyError> {
         self.set_state(self.known(ticket)?, state);
         Ok(())
     }
@@ -313,7 +313,7 @@ impl Queue {
         }
     }
 
-    pub(super) fn moved(&mut self, event: &TicketMoved) -> Result<(), Misfit> {
+    pub(super) fn moved(&mut self, event: &TicketMoved) -> Result<(), ApplyError> {
         let from = self.known(&event.from)?;
         let to = match self.find(&event.to) {
             Some(to) => to,
@@ -372,13 +372,13 @@ impl Queue {
         self.moved = moved;
     }
 
-    pub(super) fn entered(&mut self, ticket: Ticket, leave_by: Timestamp) -> Result<(), Misfit> {
+    pub(super) fn entered(&mut self, ticket: Ticket, leave_by: Timestamp) -> Result<(), ApplyError> {
         self.set_state_of(&ticket, TicketState::Inside)?;
         self.set_deadline_of(&ticket, leave_by);
         Ok(())
     }
 
-    pub(super) fn missed(&mut self, away: &[Ticket], spent: &[Ticket]) -> Result<(), Misfit> {
+    pub(super) fn missed(&mut self, away: &[Ticket], spent: &[Ticket]) -> Result<(), ApplyError> {
         for ticket in away {
             let at = self.known(ticket)?;
             self.set_state(at, TicketState::Away);
@@ -388,11 +388,11 @@ impl Queue {
         spent.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Spent))
     }
 
-    pub(super) fn went_away(&mut self, tickets: &[Ticket]) -> Result<(), Misfit> {
+    pub(super) fn went_away(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
         tickets.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Away))
     }
 
-    pub(super) fn returned(&mut self, tickets: &[Ticket]) -> Result<(), Misfit> {
+    pub(super) fn returned(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
         for ticket in tickets {
             let at = self.known(ticket)?;
             let numbered = self.entries.numbers[at as usize] > 0;

@@ -5,7 +5,7 @@ use usher_events::event::{Event, RefundPaid};
 use usher_events::ids::{PaymentReference, RefundId, Ticket};
 use usher_events::time::Timestamp;
 
-use super::{Decision, Misfit, Opening, Refusal, Resource};
+use super::{ApplyError, Decision, Opening, Refusal, Resource};
 
 /// What is owed for a payment that booked nothing, or for seats that were cancelled.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -37,8 +37,8 @@ impl Opening {
         self.refunds.extend(cause.refund().map(|id| (id, refund)));
     }
 
-    pub(super) fn refund_paid(&mut self, event: &RefundPaid) -> Result<(), Misfit> {
-        self.refunds.get_mut(&event.refund).ok_or(Misfit::Booking(event.refund.booking))?.paid_at =
+    pub(super) fn refund_paid(&mut self, event: &RefundPaid) -> Result<(), ApplyError> {
+        self.refunds.get_mut(&event.refund).ok_or(ApplyError::Booking(event.refund.booking))?.paid_at =
             Some(event.at);
         Ok(())
     }

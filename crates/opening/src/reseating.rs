@@ -9,7 +9,7 @@ use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
 use super::schedule::check_showings;
-use super::{Decision, Misfit, Opening, Refusal};
+use super::{ApplyError, Decision, Opening, Refusal};
 
 impl Opening {
     /// Whether no seat of a showing was ever booked, and none is held.
@@ -45,11 +45,11 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn hall_changed(&mut self, event: &HallChanged) -> Result<(), Misfit> {
+    pub(super) fn hall_changed(&mut self, event: &HallChanged) -> Result<(), ApplyError> {
         let (name, plan) = (&event.showing.showing, &event.showing.plan);
-        let at = self.find_showing(name).ok_or_else(|| Misfit::Showing(name.clone()))?;
+        let at = self.find_showing(name).ok_or_else(|| ApplyError::Showing(name.clone()))?;
         let halls = self.hall_of(at).cloned().zip(self.halls.get(plan).map(Arc::clone));
-        let (old, new) = halls.ok_or_else(|| Misfit::Plan(plan.clone()))?;
+        let (old, new) = halls.ok_or_else(|| ApplyError::Plan(plan.clone()))?;
         // Where each of the old seats is now.
         let moved: Vec<Option<u32>> =
             old.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();

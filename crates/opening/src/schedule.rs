@@ -18,7 +18,7 @@ use usher_events::time::Timestamp;
 
 use super::quicknet;
 
-use super::{Decision, DrawFacts, Misfit, Opening, Refusal, Request, Resource, Schedule};
+use super::{ApplyError, Decision, DrawFacts, Opening, Refusal, Request, Resource, Schedule};
 
 /// The most showings of one opening.
 const MAX_SHOWINGS: usize = 500;
@@ -262,7 +262,7 @@ impl Opening {
         &mut self,
         command_id: CommandId,
         event: &OpeningScheduled,
-    ) -> Result<(), Misfit> {
+    ) -> Result<(), ApplyError> {
         self.scheduled_by = Some(command_id);
         self.title.clone_from(&event.title);
         self.titles.clone_from(&event.titles);

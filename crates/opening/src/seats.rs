@@ -14,7 +14,7 @@ use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
 use super::choosing::{Floor, Vacancy};
-use super::{Decision, Misfit, Opening, Refusal, as_many_as_fit};
+use super::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
 
 /// The seats of a plan; of the drawing only where they stand.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -193,10 +193,10 @@ impl Opening {
         &self,
         showing: &ShowingId,
         seats: &[SeatId],
-    ) -> Result<(usize, Vec<u32>), Misfit> {
-        let at = self.find_showing(showing).ok_or_else(|| Misfit::Showing(showing.clone()))?;
-        let hall = self.hall_of(at).ok_or_else(|| Misfit::Showing(showing.clone()))?;
-        let find = |seat| hall.find(seat).ok_or_else(|| Misfit::Seat(showing.clone(), seat.clone()));
+    ) -> Result<(usize, Vec<u32>), ApplyError> {
+        let at = self.find_showing(showing).ok_or_else(|| ApplyError::Showing(showing.clone()))?;
+        let hall = self.hall_of(at).ok_or_else(|| ApplyError::Showing(showing.clone()))?;
+        let find = |seat| hall.find(seat).ok_or_else(|| ApplyError::Seat(showing.clone(), seat.clone()));
         Ok((at, seats.iter().map(find).collect::<Result<_, _>>()?))
     }
 
@@ -204,8 +204,8 @@ impl Opening {
         self.halls.insert(name.clone(), Arc::new(Hall::new(plan)));
     }
 
-    pub(super) fn showing_added(&mut self, showing: &Showing) -> Result<(), Misfit> {
-        let hall = self.halls.get(&showing.plan).ok_or_else(|| Misfit::Plan(showing.plan.clone()))?;
+    pub(super) fn showing_added(&mut self, showing: &Showing) -> Result<(), ApplyError> {
+        let hall = self.halls.get(&showing.plan).ok_or_else(|| ApplyError::Plan(showing.plan.clone()))?;
         let (hall, at) = (Arc::clone(hall), self.showings.len());
         self.sell_later(at, &hall, |_| true);
         self.showing_at.insert(showing.showing.clone(), at);
@@ -235,7 +235,7 @@ impl Opening {
         showing: &ShowingId,
         seats: &[SeatId],
         blocked: bool,
-    ) -> Result<(), Misfit> {
+    ) -> Result<(), ApplyError> {
         let (at, seats) = self.find_seats(showing, seats)?;
         self.set_seats(at, &seats, if blocked { SeatState::Blocked } else { SeatState::Free });
         let seats: HashSet<u32> = seats.into_iter().collect();

@@ -10,7 +10,7 @@ use usher_events::states::{BookingState, HoldState};
 use usher_events::time::Timestamp;
 
 use super::holds::Hold;
-use super::{CheckIn, Decision, Misfit, Opening, Refusal, Resource};
+use super::{ApplyError, CheckIn, Decision, Opening, Refusal, Resource};
 
 /// One booking, also after it was cancelled.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -284,7 +284,7 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn booking_confirmed(&mut self, event: &BookingConfirmed) -> Result<(), Misfit> {
+    pub(super) fn booking_confirmed(&mut self, event: &BookingConfirmed) -> Result<(), ApplyError> {
         let (showing, seats) = self.end_hold(event.hold, HoldState::Booked)?;
         self.set_seats(showing, &seats, SeatState::Booked);
         let visitor = self.visitors.entry(self.first_ticket(&event.ticket)).or_default();
@@ -311,10 +311,10 @@ impl Opening {
         Ok(())
     }
 
-    pub(super) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), Misfit> {
+    pub(super) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
         let (showing, freed) = self.find_seats(&event.showing, &event.freed)?;
         self.set_seats(showing, &freed, SeatState::Free);
-        let booking = self.bookings.get_mut(&event.booking).ok_or(Misfit::Booking(event.booking))?;
+        let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
         booking.seats.retain(|seat| !freed.contains(seat));
         booking.given_up.extend_from_slice(&event.freed);
         if booking.seats.is_empty() {

@@ -13,7 +13,7 @@ use usher_events::time::Timestamp;
 use super::holds::check_size;
 use super::schedule::{check_text, check_time_zone, check_titles};
 use super::seats::ShowingSeats;
-use super::{Alternative, Decision, MAX_MEMBERS, Misfit, Opening, Refusal, SeatConflict, SeatProblem};
+use super::{Alternative, ApplyError, Decision, MAX_MEMBERS, Opening, Refusal, SeatConflict, SeatProblem};
 
 /// What to change of a showing; what is not named stays.
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
@@ -170,7 +170,7 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn house_seats_released(&mut self, showing: &Showing) -> Result<(), Misfit> {
+    pub(super) fn house_seats_released(&mut self, showing: &Showing) -> Result<(), ApplyError> {
         let (at, seats) =
             self.find_seats(&showing.showing, &Vec::from_iter(showing.released.iter().cloned()))?;
         let shown = &mut self.showings[at];
@@ -179,9 +179,9 @@ impl Opening {
         Ok(())
     }
 
-    pub(super) fn showing_changed(&mut self, event: &ShowingChanged) -> Result<(), Misfit> {
+    pub(super) fn showing_changed(&mut self, event: &ShowingChanged) -> Result<(), ApplyError> {
         let name = &event.showing.showing;
-        let at = self.find_showing(name).ok_or_else(|| Misfit::Showing(name.clone()))?;
+        let at = self.find_showing(name).ok_or_else(|| ApplyError::Showing(name.clone()))?;
         let before = std::mem::replace(&mut self.showings[at].showing, event.showing.clone());
         if !event.showing.cancelled || before.cancelled {
             return Ok(());

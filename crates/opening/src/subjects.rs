@@ -20,20 +20,20 @@ const MAX_TICKETS: u8 = 16;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(from = "Vec<Place>", into = "Vec<Place>")]
 pub(super) struct Subjects {
-    places: Vec<Place>,
+    places: Vec<SubjectEntry>,
     index: HashTable<u32>,
 }
 
 /// Where one subject's newest ticket is in the queue's list.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
-pub(super) struct Place {
+pub(super) struct SubjectEntry {
     subject: [u8; 16],
     at: u32,
     tickets: u8,
 }
 
-impl From<Vec<Place>> for Subjects {
-    fn from(places: Vec<Place>) -> Self {
+impl From<Vec<SubjectEntry>> for Subjects {
+    fn from(places: Vec<SubjectEntry>) -> Self {
         let mut index = HashTable::with_capacity(places.len());
         for (at, place) in (0..).zip(&places) {
             index.insert_unique(spread(&place.subject), at, |at| spread(&places[*at as usize].subject));
@@ -42,7 +42,7 @@ impl From<Vec<Place>> for Subjects {
     }
 }
 
-impl From<Subjects> for Vec<Place> {
+impl From<Subjects> for Vec<SubjectEntry> {
     fn from(subjects: Subjects) -> Self {
         subjects.places
     }
@@ -64,7 +64,7 @@ impl Subjects {
         self.places.len()
     }
 
-    fn get(&self, subject: &Hash) -> Option<&Place> {
+    fn get(&self, subject: &Hash) -> Option<&SubjectEntry> {
         let subject = kept(subject);
         let found = self.index.find(spread(&subject), |at| self.places[*at as usize].subject == subject);
         found.map(|at| &self.places[*at as usize])
@@ -82,7 +82,7 @@ impl Subjects {
             return;
         }
         let new = u32::try_from(places.len()).unwrap_or(u32::MAX);
-        places.push(Place { subject, at, tickets: 1 });
+        places.push(SubjectEntry { subject, at, tickets: 1 });
         index.insert_unique(hash, new, |at| spread(&places[*at as usize].subject));
     }
 }

@@ -69,12 +69,12 @@ impl From<Tickets> for Vec<Ticket> {
 
 /// A set of places in the list, a bit each.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Places {
+pub(super) struct IndexSet {
     words: Vec<u64>,
     len: u32,
 }
 
-impl Places {
+impl IndexSet {
     /// How many there are.
     pub(super) fn len(&self) -> u32 {
         self.len
@@ -110,7 +110,7 @@ impl Places {
 #[derive(Debug, Clone)]
 pub(super) struct Cohort {
     pub(super) tickets: Tickets,
-    pub(super) places: Places,
+    pub(super) places: IndexSet,
 }
 
 impl Cohort {
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn a_set_of_places_is_listed_in_order_and_counts_each_once() {
-        let mut places = Places::default();
+        let mut places = IndexSet::default();
         for place in [700, 0, 63, 64, 64, 5, 700] {
             places.insert(place);
         }

@@ -7,7 +7,7 @@ use usher_events::states::{HoldState, OpeningState};
 use usher_events::time::Timestamp;
 
 use super::entries::Entry;
-use super::{Decision, Misfit, Opening, Refusal, as_many_as_fit};
+use super::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
 
 /// A visit under way: what bounds it, whatever becomes of its holds.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -92,7 +92,7 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn entered(&mut self, event: &VisitorEntered) -> Result<(), Misfit> {
+    pub(super) fn entered(&mut self, event: &VisitorEntered) -> Result<(), ApplyError> {
         let visit = Visit { ends_at: event.leave_by, ..Visit::default() };
         self.visits.insert(event.ticket, visit);
         self.queue.entered(event.ticket, event.leave_by)
@@ -110,7 +110,7 @@ impl Opening {
         ticket: Ticket,
         state: TicketState,
         released: &[ReleasedHold],
-    ) -> Result<(), Misfit> {
+    ) -> Result<(), ApplyError> {
         for hold in released {
             self.hold_ended(hold, HoldState::Released)?;
         }

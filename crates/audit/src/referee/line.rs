@@ -12,7 +12,7 @@ use super::{Broken, Fact, Time, Totals};
 
 /// Where one ticket stands; 0 is no number.
 #[derive(Debug, Clone, Copy)]
-struct Place {
+struct TicketEntry {
     state: TicketState,
     number: u32,
 }
@@ -20,7 +20,7 @@ struct Place {
 /// One opening's line, as the events tell it.
 #[derive(Debug, Default)]
 pub(super) struct Line {
-    places: HashMap<Ticket, Place>,
+    places: HashMap<Ticket, TicketEntry>,
     /// The numbers of those who wait and are present.
     present: BTreeSet<u32>,
     /// Until when who is admitted may enter, and who is inside may stay.
@@ -46,7 +46,7 @@ impl Line {
 
     /// Notes what a ticket is from now on.
     fn becomes(&mut self, ticket: Ticket, state: TicketState, totals: &mut Totals) {
-        let place = self.places.entry(ticket).or_insert(Place { state: TicketState::Lobby, number: 0 });
+        let place = self.places.entry(ticket).or_insert(TicketEntry { state: TicketState::Lobby, number: 0 });
         let (before, number) = (place.state, place.number);
         let waits = matches!(state, TicketState::Lobby | TicketState::Waiting);
         let state = match number {
@@ -132,7 +132,7 @@ impl Line {
                     state = TicketState::Waiting;
                     self.present.insert(number);
                 }
-                self.places.insert(ticket, Place { state, number });
+                self.places.insert(ticket, TicketEntry { state, number });
             }
             Event::TicketMoved(event) => self.moved(event, totals, broken),
             Event::LobbyClosed(event) => {

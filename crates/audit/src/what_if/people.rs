@@ -58,7 +58,7 @@ impl People {
         for late in history.sales.bookings.iter().filter(|booking| booking.late) {
             ends[late.hold as usize] = Some((late.when, End::Booked));
         }
-        let mut holds: Vec<Vec<Kept<'_>>> = vec![Vec::new(); history.visitors.len()];
+        let mut holds: Vec<Vec<HoldOutcome<'_>>> = vec![Vec::new(); history.visitors.len()];
         for (hold, end) in history.sales.holds.iter().zip(ends) {
             if let Some(visitor) = hold.visitor {
                 holds[visitor as usize].push((hold, end));
@@ -120,11 +120,11 @@ impl People {
 }
 
 /// A hold, and how it ended.
-type Kept<'a> = (&'a Hold, Option<(Moment, End)>);
+type HoldOutcome<'a> = (&'a Hold, Option<(Moment, End)>);
 
 /// The visit after the first call, or after the second if that was missed; if
 /// all of it is in the log.
-fn visit(steps: &[Step], holds: &[Kept<'_>]) -> Option<Visit> {
+fn visit(steps: &[Step], holds: &[HoldOutcome<'_>]) -> Option<Visit> {
     let called = steps.iter().position(|step| step.how == How::Admitted)?;
     let (first, next) = (steps[called], steps.get(called + 1)?);
     if next.how == How::Entered {
@@ -141,7 +141,7 @@ fn visit(steps: &[Step], holds: &[Kept<'_>]) -> Option<Visit> {
     }
 }
 
-fn came(steps: &[Step], holds: &[Kept<'_>], called: Step, next: Step) -> Option<Visit> {
+fn came(steps: &[Step], holds: &[HoldOutcome<'_>], called: Step, next: Step) -> Option<Visit> {
     let over = steps.iter().find(|step| step.when > next.when && step.how != How::Entered)?.when.at;
     let (mut last, mut held) = (next.when.at, Vec::new());
     for (hold, end) in holds {

@@ -33,7 +33,7 @@ enum Next {
     Look,
 }
 
-struct Evening<'a> {
+struct Simulation<'a> {
     history: &'a History,
     rules: &'a Rules,
     people: People,
@@ -61,7 +61,7 @@ struct Evening<'a> {
 
 pub(super) fn play(history: &History, rules: &Rules) -> Outcome {
     let people = People::of(history);
-    let mut evening = Evening {
+    let mut simulation = Simulation {
         history,
         rules,
         next: BinaryHeap::with_capacity(people.presence.len()),
@@ -82,20 +82,21 @@ pub(super) fn play(history: &History, rules: &Rules) -> Outcome {
         mostly_sold: None,
         sold_out: None,
     };
-    for presence in &evening.people.presence {
-        evening.next.push(Reverse((presence.at, Next::Presence(presence.visitor, presence.is_there))));
+    for presence in &simulation.people.presence {
+        simulation.next.push(Reverse((presence.at, Next::Presence(presence.visitor, presence.is_there))));
     }
-    let changes = history.policies().map(|(from, _)| from.at).chain(evening.moves.iter().map(|(at, _)| *at));
-    let stock = evening.stock.iter().map(|stock| stock.when.at);
+    let changes =
+        history.policies().map(|(from, _)| from.at).chain(simulation.moves.iter().map(|(at, _)| *at));
+    let stock = simulation.stock.iter().map(|stock| stock.when.at);
     let looks: Vec<Timestamp> = changes.chain(stock).collect();
-    evening.next.extend(looks.into_iter().map(|at| Reverse((at, Next::Look))));
+    simulation.next.extend(looks.into_iter().map(|at| Reverse((at, Next::Look))));
     // Staff close when nobody is left, so it is open until it has to close.
     let end = history.closes_at();
-    while let Some(Reverse((now, next))) = evening.next.pop().filter(|Reverse((now, _))| *now < end) {
-        evening.happens(now, next);
-        evening.call(now);
+    while let Some(Reverse((now, next))) = simulation.next.pop().filter(|Reverse((now, _))| *now < end) {
+        simulation.happens(now, next);
+        simulation.call(now);
     }
-    evening.outcome()
+    simulation.outcome()
 }
 
 /// From when on people were called, and from when on not.
@@ -108,7 +109,7 @@ fn moves(history: &History) -> Vec<(Timestamp, bool)> {
     turns.collect()
 }
 
-impl Evening<'_> {
+impl Simulation<'_> {
     fn for_sale(&self, now: Timestamp) -> i64 {
         let at = self.stock.partition_point(|stock| stock.when.at <= now);
         at.checked_sub(1).map_or(0, |at| self.stock[at].for_sale)

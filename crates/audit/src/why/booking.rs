@@ -4,10 +4,10 @@ use usher_events::event::RefundReason;
 use usher_events::ids::{ActedBy, BookingId};
 use usher_events::reference::BookingReference;
 
-use super::{Story, Teller, Told, Unknown};
+use super::{Explainer, Statement, Story, Unknown};
 use crate::history::{Booking, End, Later, Refund, Stay};
 
-impl Teller<'_> {
+impl Explainer<'_> {
     /// The payment that `name` means: by the reference that people read out, by
     /// the booking's id, or by the shop's own reference.
     pub fn booking(&self, name: &str) -> Result<Story, Unknown> {
@@ -39,7 +39,7 @@ impl Teller<'_> {
     }
 
     /// All about one hold.
-    pub(super) fn hold(&self, at: u32) -> Vec<Told> {
+    pub(super) fn hold(&self, at: u32) -> Vec<Statement> {
         let hold = self.history.sales.hold_of(at);
         let until = self.time(hold.expires_at);
         let mut told = Vec::new();
@@ -89,7 +89,7 @@ impl Teller<'_> {
     }
 
     /// What happened to a payment after it was settled.
-    fn later(&self, booking: BookingId, showing: u32, stays: &[Stay]) -> Vec<Told> {
+    fn later(&self, booking: BookingId, showing: u32, stays: &[Stay]) -> Vec<Statement> {
         let later = self.history.sales.later.get(&booking).into_iter().flatten();
         let told = later.map(|(when, by, what)| {
             let (event, says) = match what {

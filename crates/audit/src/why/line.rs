@@ -4,16 +4,16 @@ use usher_events::event::{Event, TicketState};
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 
-use super::{Story, Teller, Told, Unknown};
+use super::{Explainer, Statement, Story, Unknown};
 use crate::history::{How, Moment, Step};
 use crate::words::{Language, count, some};
 
-impl Teller<'_> {
+impl Explainer<'_> {
     /// What happened to a ticket, and why not sooner.
     pub fn ticket(&self, ticket: &Ticket) -> Result<Story, Unknown> {
         let at = self.history.find(ticket).ok_or(Unknown::Ticket(*ticket))?;
         let visitor = &self.history.visitors[at as usize];
-        let mut told: Vec<Told> = Vec::new();
+        let mut told: Vec<Statement> = Vec::new();
         let (mut since, mut misses) = (None, 0);
         for step in self.history.steps.iter().filter(|step| step.visitor == at) {
             if step.became == TicketState::Waiting && since.is_none() {
@@ -47,7 +47,7 @@ impl Teller<'_> {
         self.history.opening.as_ref().map_or("", |opening| opening.as_str())
     }
 
-    fn step(&self, step: &Step, number: u32, since: Option<Moment>, misses: u32) -> Told {
+    fn step(&self, step: &Step, number: u32, since: Option<Moment>, misses: u32) -> Statement {
         let until = step.until.map(|until| self.time(until)).unwrap_or_default();
         let ahead = || match self.ahead(number, step.when) {
             0 => "nobody was".to_owned(),

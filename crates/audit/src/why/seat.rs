@@ -2,7 +2,7 @@
 
 use usher_events::time::Timestamp;
 
-use super::{Story, Teller, Told, Unknown};
+use super::{Explainer, Statement, Story, Unknown};
 use crate::history::{Holder, Lost, Moment};
 use crate::words::{Language, some};
 
@@ -11,13 +11,13 @@ fn end_of(at: Timestamp) -> Moment {
     Moment { at, offset: u64::MAX }
 }
 
-impl Teller<'_> {
+impl Explainer<'_> {
     /// Everybody who had the seat that `name` means, and who at `at`.
     pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Story, Unknown> {
         let (showing, seat) = self.find_seat(name)?;
         let holders = self.history.holders(showing, seat);
         let called = self.seats(showing, &[seat]);
-        let mut told: Vec<Told> = Vec::new();
+        let mut told: Vec<Statement> = Vec::new();
         for holder in &holders {
             told.extend(self.held(holder, &called));
         }
@@ -59,7 +59,7 @@ impl Teller<'_> {
         }
     }
 
-    fn held(&self, holder: &Holder, called: &str) -> Vec<Told> {
+    fn held(&self, holder: &Holder, called: &str) -> Vec<Statement> {
         let hold = self.history.sales.hold_of(holder.hold);
         let who = capital(&self.visitor(hold.visitor));
         let event = |moment: Moment| if hold.began() == moment { "SeatsHeld" } else { "HoldSwapped" };
@@ -96,7 +96,7 @@ impl Teller<'_> {
     }
 
     /// Refusals are no events of their own: they are counted about once a minute.
-    fn asked_in_vain(&self, showing: u32, seat: u32) -> Vec<Told> {
+    fn asked_in_vain(&self, showing: u32, seat: u32) -> Vec<Statement> {
         let Some(shown) = self.history.halls.shown(showing) else { return Vec::new() };
         let id = &shown.hall.seats[seat as usize];
         let of = |refused: &&usher_events::event::SeatRefusals| {

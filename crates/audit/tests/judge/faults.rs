@@ -36,7 +36,7 @@ fn rewritten(kind: &str, nth: usize, how: impl FnOnce(&mut Value)) -> (Vec<Rule>
 }
 
 #[test]
-fn the_evening_as_it_was_keeps_every_rule() {
+fn the_opening_as_it_was_keeps_every_rule() {
     assert_eq!(broken(&played().log), (vec![], String::new()));
 }
 

@@ -1,7 +1,7 @@
 //! An evening whose hall grows, and whose guests are moved.
 
 use serde_json::json;
-use usher_audit::why::Teller;
+use usher_audit::why::Explainer;
 use usher_audit::words::Clock;
 use usher_events::event::Event;
 use usher_events::states::SeatState::{Blocked, Booked, Free};
@@ -41,8 +41,8 @@ fn seats_are_told_as_they_were_before_and_after_a_move_in_a_hall_that_grew() {
     let stock: Vec<_> = history.stock(None).iter().map(|stock| (stock.for_sale, stock.sold)).collect();
     assert!(stock.ends_with(&[(5, 2), (6, 2), (5, 2)]), "{stock:?}");
     let clock = Clock::new("Asia/Seoul").unwrap();
-    let teller = Teller { history: &history, clock: &clock };
-    for story in [teller.booking("for-A1"), teller.seat("A0", None), teller.seat("A1", None)] {
+    let explainer = Explainer { history: &history, clock: &clock };
+    for story in [explainer.booking("for-A1"), explainer.seat("A0", None), explainer.seat("A1", None)] {
         let text = story.unwrap().text(&clock, 0);
         assert_eq!(text.matches("BookingMoved").count(), 1, "{text}");
     }

@@ -2,7 +2,7 @@
 
 use insta::assert_snapshot;
 use serde_json::json;
-use usher_audit::why::Teller;
+use usher_audit::why::Explainer;
 use usher_audit::words::Clock;
 use usher_opening::Command;
 
@@ -10,14 +10,14 @@ use crate::history;
 use crate::house::{House, OPENS, staff};
 use crate::small::played;
 
-fn told(tell: impl FnOnce(Teller<'_>, &[usher_events::ids::Ticket]) -> String) -> String {
+fn told(tell: impl FnOnce(Explainer<'_>, &[usher_events::ids::Ticket]) -> String) -> String {
     let small = played();
     let (history, clock) = (history(&small.log), Clock::new("Asia/Seoul").unwrap());
-    tell(Teller { history: &history, clock: &clock }, &small.tickets)
+    tell(Explainer { history: &history, clock: &clock }, &small.tickets)
 }
 
 fn of_number(number: usize) -> String {
-    told(|teller, tickets| teller.ticket(&tickets[number - 1]).unwrap().text(teller.clock, 0))
+    told(|explainer, tickets| explainer.ticket(&tickets[number - 1]).unwrap().text(explainer.clock, 0))
 }
 
 #[test]
@@ -51,24 +51,24 @@ fn who_was_never_called_is_told_who_was_ahead_of_them() {
     house.at(40);
     house.ask(staff(), Command::Close);
     let (history, clock) = (history(&house.log), Clock::new("Asia/Seoul").unwrap());
-    let teller = Teller { history: &history, clock: &clock };
-    assert_snapshot!(teller.ticket(&house.number(3)).unwrap().text(&clock, 0));
+    let explainer = Explainer { history: &history, clock: &clock };
+    assert_snapshot!(explainer.ticket(&house.number(3)).unwrap().text(&clock, 0));
 }
 
 #[test]
 fn a_seat_says_who_had_it_and_who_at_a_time() {
-    assert_snapshot!(told(|teller, _| {
+    assert_snapshot!(told(|explainer, _| {
         let at = Some(OPENS.plus_s(59));
-        teller.seat("a4", at).unwrap().text(teller.clock, 0)
+        explainer.seat("a4", at).unwrap().text(explainer.clock, 0)
     }));
 }
 
 #[test]
 fn a_booking_is_found_by_what_people_read_out_and_by_the_payment() {
-    let by_payment = told(|teller, _| teller.booking("p-3").unwrap().text(teller.clock, 0));
+    let by_payment = told(|explainer, _| explainer.booking("p-3").unwrap().text(explainer.clock, 0));
     assert_snapshot!(by_payment);
-    let unknown = told(|teller, _| teller.booking("p-7").unwrap_err().to_string());
+    let unknown = told(|explainer, _| explainer.booking("p-7").unwrap_err().to_string());
     assert_eq!(unknown, "no booking has the reference, the id or the payment `p-7`");
-    let unknown = told(|teller, _| teller.seat("Z9", None).unwrap_err().to_string());
+    let unknown = told(|explainer, _| explainer.seat("Z9", None).unwrap_err().to_string());
     assert_eq!(unknown, "no showing has a seat `Z9`: try SHOWING/SEAT, as `evening/A1`");
 }

@@ -41,10 +41,10 @@ fn played(capacity: u32) -> History {
 
 #[test]
 fn under_the_rules_that_were_it_is_as_it_was() {
-    let evening = played(2);
-    let was = Outcome::of(&evening);
+    let opening = played(2);
+    let was = Outcome::of(&opening);
     assert_eq!((was.sold_out_after_ms, was.buyers, was.called), (Some(90_000), 5, 6));
-    assert_eq!(Outcome::under(&evening, &Rules::default()), was);
+    assert_eq!(Outcome::under(&opening, &Rules::default()), was);
 }
 
 #[test]
@@ -57,8 +57,8 @@ fn under_another_rule_it_is_as_when_it_is_really_played_so() {
 
 #[test]
 fn who_may_have_fewer_seats_leaves_more_for_others() {
-    let evening = history(&crate::small::played().log);
+    let opening = history(&crate::small::played().log);
     let rules = Rules { max_seats: Some(1), ..Rules::default() };
-    let (was, would_be) = (Outcome::under(&evening, &Rules::default()), Outcome::under(&evening, &rules));
+    let (was, would_be) = (Outcome::under(&opening, &Rules::default()), Outcome::under(&opening, &rules));
     assert!(would_be.buyers > was.buyers, "{would_be:?} after {was:?}");
 }

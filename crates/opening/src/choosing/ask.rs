@@ -56,7 +56,7 @@ impl Ask<'_> {
         // Not all reserved seats need be open: there may be shorter runs.
         let way = if self.reserved { way.max(Relax::Single) } else { way };
         (0..rows)
-            .filter(move |row| vacancy.room(*row, self.reserved).may_have(self.count, way))
+            .filter(move |row| vacancy.capacity(*row, self.reserved).may_have(self.count, way))
             .filter(move |row| self.category.is_none_or(|asked| floor.row_may_have(*row, asked)))
     }
 

@@ -82,7 +82,7 @@ impl FreeSeats<'_> {
     /// Whether there is room for `count` where `place` is.
     fn may_be_around(&self, place: usize, count: usize, relax: Relax) -> bool {
         let row = self.floor.row_of(place);
-        let may = |row, relax| self.vacancy.room(row, true).may_have(count, relax);
+        let may = |row, relax| self.vacancy.capacity(row, true).may_have(count, relax);
         may(row, Relax::Single)
             || relax == Relax::Split && (row.saturating_sub(1)..=row).any(|row| may(row, Relax::Split))
     }

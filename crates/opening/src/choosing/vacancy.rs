@@ -44,14 +44,14 @@ pub(super) struct Far<'a> {
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 struct Row {
     /// Among the seats for everybody.
-    for_all: Room,
+    for_all: RowCapacity,
     /// Among all seats.
-    for_any: Room,
+    for_any: RowCapacity,
 }
 
 /// What a row has room for.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize)]
-pub(super) struct Room {
+pub(super) struct RowCapacity {
     /// A bit for each number of free seats that are side by side, the last one
     /// for [`LONG`] and more.
     together: u32,
@@ -113,8 +113,8 @@ impl Vacancy {
 
     fn look_at(&self, floor: &Floor, row: usize) -> Row {
         Row {
-            for_all: Room::new(floor, row, |seat| self.is_free_for_all(floor, seat)),
-            for_any: Room::new(floor, row, |seat| self.is_free(seat)),
+            for_all: RowCapacity::new(floor, row, |seat| self.is_free_for_all(floor, seat)),
+            for_any: RowCapacity::new(floor, row, |seat| self.is_free(seat)),
         }
     }
 
@@ -159,7 +159,7 @@ impl Vacancy {
     }
 
     /// What a row has room for, with the seats that are reserved or without.
-    pub(super) fn room(&self, row: usize, reserved: bool) -> Room {
+    pub(super) fn capacity(&self, row: usize, reserved: bool) -> RowCapacity {
         if reserved { self.rows[row].for_any } else { self.rows[row].for_all }
     }
 
@@ -169,7 +169,7 @@ impl Vacancy {
     }
 }
 
-impl Room {
+impl RowCapacity {
     fn new(floor: &Floor, row: usize, is_free: impl Fn(usize) -> bool) -> Self {
         let has_next = row + 1 < floor.rows();
         if is_long(floor, row) || has_next && is_long(floor, row + 1) {

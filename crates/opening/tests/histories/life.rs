@@ -40,7 +40,7 @@ pub(crate) struct Life {
 
 /// What a step led to.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Told {
+pub(crate) struct StepOutcome {
     decided: Option<Result<Decision, Refusal>>,
     resource: Option<Resource>,
 }
@@ -196,7 +196,7 @@ impl Life {
     }
 
     /// Lets one thing happen; says which rule it broke.
-    pub(crate) fn step(&mut self, step: &Step) -> Result<Told, String> {
+    pub(crate) fn step(&mut self, step: &Step) -> Result<StepOutcome, String> {
         match step {
             Step::Pass(ms) => self.now = Timestamp(self.now.0 + ms),
             Step::Takeover => {
@@ -215,7 +215,7 @@ impl Life {
                 let again = matches!(step, Step::Again(_));
                 self.ask(request, again)
             }
-            None => Ok(Told { decided: None, resource: None }),
+            None => Ok(StepOutcome { decided: None, resource: None }),
         }
     }
 
@@ -272,7 +272,7 @@ impl Life {
         Ok(())
     }
 
-    fn ask(&mut self, request: Request, again: bool) -> Result<Told, String> {
+    fn ask(&mut self, request: Request, again: bool) -> Result<StepOutcome, String> {
         let decided = self.opening.decide(&request);
         rule!(decided == self.opening.decide(&request), "decided otherwise the second time");
         self.ids(&request, &decided)?;
@@ -290,7 +290,7 @@ impl Life {
         let resource = decided.is_ok().then(|| self.opening.resource(&request.command));
         rule!(resource != Some(Resource::Nothing {}), "there is nothing to show of what was done");
         self.settled(&request, resource.as_ref())?;
-        Ok(Told { decided: Some(decided), resource })
+        Ok(StepOutcome { decided: Some(decided), resource })
     }
 
     /// A payment that is done ended as it is told, and else there is none.

@@ -9,8 +9,8 @@ mod rules;
 
 mod asks;
 mod greedy;
-mod kept;
 mod life;
+mod stored;
 
 use cqrs_es::Aggregate;
 use cqrs_es::event_sink::EventSink;

@@ -11,17 +11,17 @@ macro_rules! rule {
 }
 
 mod places;
-mod room;
 mod seats;
 mod shares;
+mod waiting_room;
 
 use usher_events::event::{EndedVisit, Event, ReleasedHold};
 use usher_events::ids::{HoldId, PaymentReference};
 use usher_events::time::Timestamp;
 
-use room::Room;
 use seats::{By, Seats};
 use shares::Shares;
+use waiting_room::WaitingRoom;
 
 /// The most members that one event lists.
 const MAX_MEMBERS: usize = 4_096;
@@ -31,7 +31,7 @@ const TAKEOVER_GRACE_S: u32 = 30;
 /// One opening, as its events tell it.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Rules {
-    room: Room,
+    room: WaitingRoom,
     seats: Seats,
     shares: Shares,
     last_at: Timestamp,

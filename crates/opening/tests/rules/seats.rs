@@ -14,8 +14,8 @@ use usher_events::plan::{Plan, Showing};
 use usher_events::time::Timestamp;
 
 use super::places::Hall;
-use super::room::Room;
 use super::shares::Shares;
+use super::waiting_room::WaitingRoom;
 
 /// One seat of one showing.
 type Seat = (ShowingId, SeatId);
@@ -103,7 +103,7 @@ impl Seats {
     pub(super) fn apply(
         &mut self,
         event: &Event,
-        room: &Room,
+        room: &WaitingRoom,
         shares: &Shares,
         by: &By<'_>,
     ) -> Result<(), String> {
@@ -198,7 +198,7 @@ impl Seats {
         &self,
         event: (&ShowingId, &[SeatId], Timestamp),
         (ticket, own): (Ticket, &BTreeSet<Seat>),
-        room: &Room,
+        room: &WaitingRoom,
         by: &By<'_>,
     ) -> Result<BTreeSet<Seat>, String> {
         let (showing, seats, at) = event;
@@ -228,7 +228,7 @@ impl Seats {
         Ok(chosen)
     }
 
-    fn swapped(&mut self, event: &HoldSwapped, room: &Room, by: &By<'_>) -> Result<(), String> {
+    fn swapped(&mut self, event: &HoldSwapped, room: &WaitingRoom, by: &By<'_>) -> Result<(), String> {
         let Some(hold) = self.holds.get(&event.hold) else { return Err("no hold was swapped".to_owned()) };
         rule!(
             hold.stage == Stage::Live && hold.ticket == event.ticket,
@@ -253,7 +253,7 @@ impl Seats {
         Ok(())
     }
 
-    fn held(&mut self, event: &SeatsHeld, room: &Room, by: &By<'_>) -> Result<(), String> {
+    fn held(&mut self, event: &SeatsHeld, room: &WaitingRoom, by: &By<'_>) -> Result<(), String> {
         let choice = (&event.showing, &event.seats[..], event.at);
         let seats = self.chosen(choice, (event.ticket, &BTreeSet::new()), room, by)?;
         rule!(event.expires_at == event.at.plus_s(room.policy().hold_for_s), "a hold of another length");
@@ -267,7 +267,7 @@ impl Seats {
         Ok(())
     }
 
-    fn may_extend(&self, ticket: Ticket, room: &Room) -> bool {
+    fn may_extend(&self, ticket: Ticket, room: &WaitingRoom) -> bool {
         let extended = self.extensions.get(&ticket).copied().unwrap_or_default();
         ticket != Ticket::HOUSE && extended < room.policy().max_extensions
     }
@@ -275,7 +275,7 @@ impl Seats {
     fn extended(
         &mut self,
         event: &HoldExtended,
-        room: &Room,
+        room: &WaitingRoom,
         shares: &Shares,
         by: &By<'_>,
     ) -> Result<(), String> {
@@ -350,7 +350,7 @@ impl Seats {
         &self,
         id: HoldId,
         at: Timestamp,
-        room: &Room,
+        room: &WaitingRoom,
         shares: &Shares,
     ) -> Result<Result<bool, RefundReason>, String> {
         let Some(hold) = self.holds.get(&id) else {
@@ -378,7 +378,7 @@ impl Seats {
     fn booked(
         &mut self,
         event: &BookingConfirmed,
-        room: &Room,
+        room: &WaitingRoom,
         shares: &Shares,
         by: &By<'_>,
     ) -> Result<(), String> {
@@ -410,7 +410,7 @@ impl Seats {
     fn refunded(
         &mut self,
         event: &RefundDue,
-        room: &Room,
+        room: &WaitingRoom,
         shares: &Shares,
         by: &By<'_>,
     ) -> Result<(), String> {
@@ -433,7 +433,7 @@ impl Seats {
     fn cancelled(
         &mut self,
         event: &BookingCancelled,
-        room: &Room,
+        room: &WaitingRoom,
         shares: &Shares,
         by: &By<'_>,
     ) -> Result<(), String> {

@@ -7,7 +7,7 @@ use usher_events::ids::{SeatId, ShowingId, Ticket};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 
-use super::{By, Hold, Room, Seats, Stage, Taken, of};
+use super::{By, Hold, Seats, Stage, Taken, WaitingRoom, of};
 
 impl Seats {
     /// What is called off, nobody keeps a seat of.
@@ -63,7 +63,7 @@ impl Seats {
     pub(super) fn unblocked(
         &mut self,
         event: &SeatsUnblocked,
-        room: &Room,
+        room: &WaitingRoom,
         by: &By<'_>,
     ) -> Result<(), String> {
         rule!(!event.seats.is_empty(), "nothing went on sale");
@@ -85,7 +85,7 @@ impl Seats {
     }
 
     /// Somebody was called in, and finds a seat whatever those take who hold none yet.
-    pub(in super::super) fn called(&self, at: Timestamp, room: &Room) -> Result<(), String> {
+    pub(in super::super) fn called(&self, at: Timestamp, room: &WaitingRoom) -> Result<(), String> {
         let policy = room.policy();
         if !policy.only_while_seats_last || self.showings.is_empty() {
             return Ok(());

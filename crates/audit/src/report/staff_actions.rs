@@ -215,7 +215,7 @@ impl Page<'_> {
         marks.map(mark).collect()
     }
 
-    pub(super) fn hand(&self) -> String {
+    pub(super) fn staff_actions(&self) -> String {
         let acts = self.acts();
         let question = say!(self, "Who stepped in?", "누가 개입했나?");
         if acts.is_empty() {

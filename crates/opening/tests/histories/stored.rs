@@ -16,7 +16,7 @@ use crate::{asks, lived};
 
 /// What happened to an opening, and what it came to.
 #[derive(Serialize, Deserialize)]
-struct Evening {
+struct StoredOpening {
     happened: Vec<(Option<Fact>, Timestamp)>,
     came_to: Opening,
 }
@@ -33,7 +33,7 @@ fn came_to(happened: &[(Option<Fact>, Timestamp)]) -> Opening {
 }
 
 /// Few evenings on which everything happens that there is.
-fn evenings() -> Vec<Evening> {
+fn evenings() -> Vec<StoredOpening> {
     let (mut runner, mut met, mut evenings) = (TestRunner::deterministic(), BTreeSet::new(), Vec::new());
     for _ in 0..256 {
         let steps = asks::history(60).new_tree(&mut runner).unwrap().current();
@@ -51,7 +51,7 @@ fn evenings() -> Vec<Evening> {
         met.extend(kinds);
         if met.len() > before {
             let came_to = came_to(&happened);
-            evenings.push(Evening { happened, came_to });
+            evenings.push(StoredOpening { happened, came_to });
         }
     }
     evenings
@@ -68,9 +68,9 @@ fn what_this_version_kept_of_openings_is_what_it_makes_of_their_events() {
         snapshot::write(&file, "of evenings", |_| Ok(evenings())).unwrap();
         panic!("{} is new: commit it, and remove the last one", file.display());
     }
-    let (evenings, _) = snapshot::read::<Vec<Evening>>(&file, "of evenings").unwrap();
+    let (evenings, _) = snapshot::read::<Vec<StoredOpening>>(&file, "of evenings").unwrap();
     assert!(!evenings.is_empty());
-    for Evening { happened, came_to: kept } in evenings {
+    for StoredOpening { happened, came_to: kept } in evenings {
         let (now, kept) = (serde_json::to_value(came_to(&happened)), serde_json::to_value(&kept));
         assert_eq!(now.unwrap(), kept.unwrap(), "raise `VERSION` in crates/opening/src/lib.rs");
     }

@@ -76,7 +76,7 @@ impl Page<'_> {
         series
     }
 
-    pub(super) fn evening(&self) -> String {
+    pub(super) fn timeline(&self) -> String {
         let axis = self.axis();
         let mut people: Vec<(Timestamp, People)> =
             self.people().into_iter().filter(|(at, _)| axis.has(*at)).collect();

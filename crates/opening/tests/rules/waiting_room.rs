@@ -14,7 +14,7 @@ use usher_events::time::Timestamp;
 
 /// The waiting room and the opening's own state.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Room {
+pub(super) struct WaitingRoom {
     state: Option<OpeningState>,
     policy: Policy,
     opens_at: Timestamp,
@@ -36,7 +36,7 @@ pub(super) struct Room {
     serving_number: u32,
 }
 
-impl Room {
+impl WaitingRoom {
     pub(super) fn policy(&self) -> &Policy {
         &self.policy
     }

@@ -6,7 +6,7 @@ use usher_events::ids::{BookingId, HoldId, PlanName, SeatId, ShowingId, Ticket};
 /// Whoever passed over that would sell seats that are sold.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[allow(missing_docs, reason = "the message says what each is")]
-pub enum Misfit {
+pub enum ApplyError {
     #[error("the opening has no plan `{0}`")]
     Plan(PlanName),
     #[error("the opening has no showing `{0}`")]

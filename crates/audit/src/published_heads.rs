@@ -24,9 +24,9 @@ pub struct Head {
 
 /// Heads that a log has yet to come to.
 #[derive(Debug, Default)]
-pub(crate) struct Told(BTreeMap<Partition, BTreeMap<Offset, Vec<Head>>>);
+pub(crate) struct PublishedHeads(BTreeMap<Partition, BTreeMap<Offset, Vec<Head>>>);
 
-impl Told {
+impl PublishedHeads {
     pub(crate) fn add(&mut self, head: Head) {
         let heads = self.0.entry(head.partition).or_default();
         heads.entry(head.position).or_default().push(head);

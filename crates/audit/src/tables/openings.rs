@@ -123,7 +123,7 @@ fn opened(history: &History) -> Option<Timestamp> {
     opened.map(|act| act.when.at)
 }
 
-pub(super) fn evenings(history: &History) -> Table<'_> {
+pub(super) fn openings(history: &History) -> Table<'_> {
     let mut waits: Vec<f64> = history.waits().into_iter().flatten().map(seconds).collect();
     waits.sort_by(f64::total_cmp);
     let mut buyers: Vec<u32> = history
