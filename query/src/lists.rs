@@ -4,6 +4,7 @@
 pub(crate) mod bookings;
 pub(crate) mod holds;
 mod refunds;
+mod routes;
 mod seated;
 mod visitors;
 
@@ -22,9 +23,8 @@ use usher_http::problem::Problem;
 use usher_projector::page::{Page, Paging};
 use usher_projector::store::{self, ViewError};
 use utoipa::IntoParams;
-use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
+pub(crate) use self::routes::routes;
 use crate::after::{After, Views};
 use crate::answer::json;
 use crate::spreadsheet::{self, Decimal};
@@ -34,14 +34,6 @@ use crate::state::{QueryState, away};
 const LARGEST_PAGE: usize = 1_000;
 /// So many rows of a file are read at once: views in memory look through all for each reading.
 const FILE_PAGE: usize = 5_000;
-
-pub(crate) fn routes() -> OpenApiRouter<QueryState> {
-    OpenApiRouter::new()
-        .routes(routes!(bookings::bookings))
-        .routes(routes!(refunds::refunds))
-        .routes(routes!(holds::holds))
-        .routes(routes!(visitors::visitors))
-}
 
 /// A page as it was read.
 pub(crate) type Found<Row> = Result<store::AsOf<Page<Row>>, ViewError>;
@@ -66,8 +58,6 @@ pub(crate) trait List: DeserializeOwned + Send + Sync + 'static {
     ) -> impl Future<Output = Found<Self::Row>> + Send;
 
     fn id(row: &Self::Row) -> Self::Id;
-
-    fn document(page: Page<Self::Row>, next: Option<Self::Id>, as_of: AsOf) -> impl Serialize;
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
@@ -80,7 +70,7 @@ enum Format {
 /// Parameters common to all lists.
 #[derive(Debug, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
-struct Manner {
+struct ListParams {
     /// Page size, at most 1,000
     limit: Option<usize>,
     /// `next` from the previous page
@@ -96,28 +86,33 @@ struct Manner {
     after: Option<AsOf>,
 }
 
-const OF_MANNER: [&str; 5] = ["limit", "cursor", "format", "decimal", "after"];
+const LIST_PARAMS: [&str; 5] = ["limit", "cursor", "format", "decimal", "after"];
 
 /// What is asked of a list.
-struct Asked<L: List>(L, Manner);
+struct Asked<L: List>(L, ListParams);
 
 // Read apart: flattened, serde would neither refuse an unknown parameter nor name a wrong one.
 impl<L: List> FromRequestParts<QueryState> for Asked<L> {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &QueryState) -> Result<Self, Problem> {
-        let Query(manner) = Query::from_request_parts(parts, state).await?;
-        let is_filter = |pair: &&str| pair.split('=').next().is_none_or(|name| !OF_MANNER.contains(&name));
+        let Query(params) = Query::from_request_parts(parts, state).await?;
+        let is_filter = |pair: &&str| pair.split('=').next().is_none_or(|name| !LIST_PARAMS.contains(&name));
         let filters: Vec<_> = parts.uri.query().unwrap_or_default().split('&').filter(is_filter).collect();
         let rest = Request::get(format!("/?{}", filters.join("&"))).body(()).map_err(Problem::internal)?;
         let Query(list) = Query::from_request_parts(&mut rest.into_parts().0, state).await?;
-        Ok(Self(list, manner))
+        Ok(Self(list, params))
     }
 }
 
 impl<L: List> Asked<L> {
-    async fn answer(self, state: QueryState, opening: OpeningId) -> Result<Response, Problem> {
-        let Self(list, Manner { limit, cursor, format, decimal, after }) = self;
+    async fn answer<Document: Serialize>(
+        self,
+        state: QueryState,
+        opening: OpeningId,
+        document: fn(Page<L::Row>, Option<L::Id>, AsOf) -> Document,
+    ) -> Result<Response, Problem> {
+        let Self(list, ListParams { limit, cursor, format, decimal, after }) = self;
         let limit = limit.unwrap_or(LARGEST_PAGE);
         if !(1..=LARGEST_PAGE).contains(&limit) {
             return Err(Problem::invalid(
@@ -137,7 +132,7 @@ impl<L: List> Asked<L> {
             return Ok(file(list, state, opening, &found.value, decimal.unwrap_or(Decimal::Point)));
         }
         let next = next::<L>(&found.value, limit);
-        json(&L::document(found.value, next, AsOf::one(partition, found.position)))
+        json(&document(found.value, next, AsOf::one(partition, found.position)))
     }
 }
 

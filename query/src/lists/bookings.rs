@@ -1,22 +1,16 @@
 //! Who sits where, and who came in.
 
-use axum::extract::State;
-use axum::http::HeaderMap;
-use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket};
 use usher_events::reference::{BookingReference, InvalidReference};
 use usher_events::states::BookingState;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_http::as_of::AsOf;
-use usher_http::body::Path;
-use usher_http::problem::Problem;
 use usher_projector::booking::{About, BookingView, BookingsAsked, CameIn, CheckIn};
-use usher_projector::page::{Page, Paging};
+use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
 use super::seated::Seated;
-use super::{Asked, Column, Found, List, Manner};
+use super::{Column, Found, List};
 use crate::spreadsheet::{cell, time};
 use crate::state::QueryState;
 
@@ -125,20 +119,6 @@ impl Bookings {
     }
 }
 
-/// A page of bookings.
-#[derive(Serialize, ToSchema)]
-struct BookingsDocument {
-    bookings: Vec<ListedBooking>,
-    /// The `cursor` of the next page; null on the last page.
-    #[schema(value_type = Option<String>, required = true, example = json!(null))]
-    next: Option<BookingId>,
-    /// Total number of rows across all pages. Only on the first page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    total: Option<u64>,
-    #[schema(value_type = String, example = "3.1042")]
-    as_of: AsOf,
-}
-
 impl List for Bookings {
     type Id = BookingId;
     type Row = ListedBooking;
@@ -180,30 +160,4 @@ impl List for Bookings {
     fn id(row: &ListedBooking) -> BookingId {
         row.booking
     }
-
-    fn document(page: Page<ListedBooking>, next: Option<BookingId>, as_of: AsOf) -> impl Serialize {
-        BookingsDocument { bookings: page.rows, next, total: page.total, as_of }
-    }
-}
-
-/// List an opening's bookings, for staff, doors and the shop.
-#[utoipa::path(
-    get, path = "/v1/openings/{opening}/bookings", tag = "seats",
-    security(("merchant" = []), ("operator" = [])),
-    params(("opening" = String, Path), Bookings, Manner),
-    responses(
-        (status = 200, description = "Current state, ordered by id",
-         content((BookingsDocument = "application/json"), (String = "text/csv"))),
-        (status = 403, description = "Problem `forbidden`"),
-        (status = 422, description = "Problem `invalid`: the page size is out of range")
-    )
-)]
-pub(super) async fn bookings(
-    State(state): State<QueryState>,
-    Path(opening): Path<OpeningId>,
-    asked: Asked<Bookings>,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_guests(&opening)?;
-    asked.answer(state, opening).await
 }

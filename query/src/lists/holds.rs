@@ -1,21 +1,15 @@
 //! Who holds which seats, or did.
 
-use axum::extract::State;
-use axum::http::HeaderMap;
-use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, HoldId, OpeningId, SeatId, ShowingId, Ticket};
 use usher_events::states::HoldState;
 use usher_events::time::{Timestamp, rfc3339};
-use usher_http::as_of::AsOf;
-use usher_http::body::Path;
-use usher_http::problem::Problem;
 use usher_projector::booking::{About, HoldView, HoldsAsked};
-use usher_projector::page::{Page, Paging};
+use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
 use super::seated::Seated;
-use super::{Asked, Column, Found, List, Manner};
+use super::{Column, Found, List};
 use crate::spreadsheet::{cell, time};
 use crate::state::QueryState;
 
@@ -71,20 +65,6 @@ impl Holds {
     }
 }
 
-/// A page of holds.
-#[derive(Serialize, ToSchema)]
-struct HoldsDocument {
-    holds: Vec<ListedHold>,
-    /// The `cursor` of the next page; null on the last page.
-    #[schema(value_type = Option<String>, required = true, example = json!(null))]
-    next: Option<HoldId>,
-    /// Total number of rows across all pages. Only on the first page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    total: Option<u64>,
-    #[schema(value_type = String, example = "3.1042")]
-    as_of: AsOf,
-}
-
 impl List for Holds {
     type Id = HoldId;
     type Row = ListedHold;
@@ -124,30 +104,4 @@ impl List for Holds {
     fn id(row: &ListedHold) -> HoldId {
         row.hold
     }
-
-    fn document(page: Page<ListedHold>, next: Option<HoldId>, as_of: AsOf) -> impl Serialize {
-        HoldsDocument { holds: page.rows, next, total: page.total, as_of }
-    }
-}
-
-/// List an opening's holds, for staff and the shop.
-#[utoipa::path(
-    get, path = "/v1/openings/{opening}/holds", tag = "seats",
-    security(("merchant" = []), ("operator" = [])),
-    params(("opening" = String, Path), Holds, Manner),
-    responses(
-        (status = 200, description = "Current state, ordered by id",
-         content((HoldsDocument = "application/json"), (String = "text/csv"))),
-        (status = 403, description = "Problem `forbidden`"),
-        (status = 422, description = "Problem `invalid`: the page size is out of range")
-    )
-)]
-pub(super) async fn holds(
-    State(state): State<QueryState>,
-    Path(opening): Path<OpeningId>,
-    asked: Asked<Holds>,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_staff(&opening)?;
-    asked.answer(state, opening).await
 }

@@ -1,21 +1,15 @@
 //! Which money must go back, and which has.
 
-use axum::extract::State;
-use axum::http::HeaderMap;
-use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use usher_events::event::RefundReason;
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
-use usher_http::as_of::AsOf;
-use usher_http::body::Path;
-use usher_http::problem::Problem;
 use usher_projector::booking::{About, RefundState, RefundView, RefundsAsked};
-use usher_projector::page::{Page, Paging};
+use usher_projector::page::Paging;
 use utoipa::{IntoParams, ToSchema};
 
 use super::seated::Seated;
-use super::{Asked, Column, Found, List, Manner};
+use super::{Column, Found, List};
 use crate::spreadsheet::{cell, time};
 use crate::state::QueryState;
 
@@ -89,20 +83,6 @@ impl ListedRefund {
     }
 }
 
-/// A page of refunds.
-#[derive(Serialize, ToSchema)]
-struct RefundsDocument {
-    refunds: Vec<ListedRefund>,
-    /// The `cursor` of the next page; null on the last page.
-    #[schema(value_type = Option<String>, required = true, example = json!(null))]
-    next: Option<RefundId>,
-    /// Total number of rows across all pages. Only on the first page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    total: Option<u64>,
-    #[schema(value_type = String, example = "3.1042")]
-    as_of: AsOf,
-}
-
 impl List for Refunds {
     type Id = RefundId;
     type Row = ListedRefund;
@@ -141,30 +121,4 @@ impl List for Refunds {
     fn id(row: &ListedRefund) -> RefundId {
         row.refund
     }
-
-    fn document(page: Page<ListedRefund>, next: Option<RefundId>, as_of: AsOf) -> impl Serialize {
-        RefundsDocument { refunds: page.rows, next, total: page.total, as_of }
-    }
-}
-
-/// List an opening's refunds: every cancellation, and every payment that booked nothing.
-#[utoipa::path(
-    get, path = "/v1/openings/{opening}/refunds", tag = "seats",
-    security(("merchant" = []), ("operator" = [])),
-    params(("opening" = String, Path), Refunds, Manner),
-    responses(
-        (status = 200, description = "Current state, ordered by id",
-         content((RefundsDocument = "application/json"), (String = "text/csv"))),
-        (status = 403, description = "Problem `forbidden`"),
-        (status = 422, description = "Problem `invalid`: the page size is out of range")
-    )
-)]
-pub(super) async fn refunds(
-    State(state): State<QueryState>,
-    Path(opening): Path<OpeningId>,
-    asked: Asked<Refunds>,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_staff(&opening)?;
-    asked.answer(state, opening).await
 }

@@ -1,20 +1,14 @@
 //! Who came, and how far each got.
 
-use axum::extract::State;
-use axum::http::HeaderMap;
-use axum::response::Response;
 use futures::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
-use usher_http::as_of::AsOf;
-use usher_http::body::Path;
-use usher_http::problem::Problem;
 use usher_projector::history::Stage;
 use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 
-use super::{Asked, Column, Found, List, Manner};
+use super::{Column, Found, List};
 use crate::after::Views;
 use crate::spreadsheet::cell;
 use crate::state::QueryState;
@@ -47,20 +41,6 @@ pub(crate) struct ListedVisitor {
 
 /// So many tickets are asked for at once: visitors who ask for their own come between.
 const AT_ONCE: usize = 256;
-
-/// A page of visitors.
-#[derive(Serialize, ToSchema)]
-struct VisitorsDocument {
-    visitors: Vec<ListedVisitor>,
-    /// The `cursor` of the next page; null on the last page.
-    #[schema(value_type = Option<String>, required = true, example = json!(null))]
-    next: Option<Ticket>,
-    /// Total number of rows across all pages. Only on the first page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    total: Option<u64>,
-    #[schema(value_type = String, example = "3.1042")]
-    as_of: AsOf,
-}
 
 impl List for Visitors {
     type Id = Ticket;
@@ -97,30 +77,4 @@ impl List for Visitors {
     fn id(row: &ListedVisitor) -> Ticket {
         row.ticket
     }
-
-    fn document(page: Page<ListedVisitor>, next: Option<Ticket>, as_of: AsOf) -> impl Serialize {
-        VisitorsDocument { visitors: page.rows, next, total: page.total, as_of }
-    }
-}
-
-/// List an opening's visitors. A place that another ticket took over is listed once.
-#[utoipa::path(
-    get, path = "/v1/openings/{opening}/visitors", tag = "queue",
-    security(("merchant" = []), ("operator" = [])),
-    params(("opening" = String, Path), Visitors, Manner),
-    responses(
-        (status = 200, description = "Current state, ordered by id",
-         content((VisitorsDocument = "application/json"), (String = "text/csv"))),
-        (status = 403, description = "Problem `forbidden`"),
-        (status = 422, description = "Problem `invalid`: the page size is out of range")
-    )
-)]
-pub(super) async fn visitors(
-    State(state): State<QueryState>,
-    Path(opening): Path<OpeningId>,
-    asked: Asked<Visitors>,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
-    state.keys.caller(&headers)?.reading_staff(&opening)?;
-    asked.answer(state, opening).await
 }

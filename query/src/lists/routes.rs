@@ -1,0 +1,105 @@
+//! The endpoints of the lists, which share one handler and one page format.
+
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::response::Response;
+use serde::Serialize;
+use usher_events::ids::{BookingId, HoldId, OpeningId, RefundId, Ticket};
+use usher_http::as_of::AsOf;
+use usher_http::body::Path;
+use usher_http::problem::Problem;
+use usher_projector::page::Page;
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::bookings::{Bookings, ListedBooking};
+use super::holds::{Holds, ListedHold};
+use super::refunds::{ListedRefund, Refunds};
+use super::visitors::{ListedVisitor, Visitors};
+use super::{Asked, ListParams};
+use crate::state::QueryState;
+
+pub(crate) fn routes() -> OpenApiRouter<QueryState> {
+    OpenApiRouter::new()
+        .routes(routes!(bookings))
+        .routes(routes!(refunds))
+        .routes(routes!(holds))
+        .routes(routes!(visitors))
+}
+
+/// Defines a list's handler and its page type. Generics would not do, because utoipa takes the
+/// operation id, the schema name and the descriptions from the items themselves.
+macro_rules! endpoint {
+    (
+        $(#[$($summary:tt)*])*
+        $name:ident($List:ident), path = $path:tt, tag = $tag:tt, permission = $permission:ident;
+        $(#[$($page_doc:tt)*])*
+        $Document:ident($Row:ident, $Id:ident)
+    ) => {
+        $(#[$($page_doc)*])*
+        #[derive(Serialize, ToSchema)]
+        struct $Document {
+            $name: Vec<$Row>,
+            /// The `cursor` of the next page; null on the last page.
+            #[schema(value_type = Option<String>, required = true, example = json!(null))]
+            next: Option<$Id>,
+            /// Total number of rows across all pages. Only on the first page.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            total: Option<u64>,
+            #[schema(value_type = String, example = "3.1042")]
+            as_of: AsOf,
+        }
+
+        $(#[$($summary)*])*
+        #[utoipa::path(
+            get, path = $path, tag = $tag,
+            security(("merchant" = []), ("operator" = [])),
+            params(("opening" = String, Path), $List, ListParams),
+            responses(
+                (status = 200, description = "Current state, ordered by id",
+                 content(($Document = "application/json"), (String = "text/csv"))),
+                (status = 403, description = "Problem `forbidden`"),
+                (status = 422, description = "Problem `invalid`: the page size is out of range")
+            )
+        )]
+        async fn $name(
+            State(state): State<QueryState>,
+            Path(opening): Path<OpeningId>,
+            asked: Asked<$List>,
+            headers: HeaderMap,
+        ) -> Result<Response, Problem> {
+            state.keys.caller(&headers)?.$permission(&opening)?;
+            let document = |Page { rows, total }, next, as_of| $Document { $name: rows, next, total, as_of };
+            asked.answer(state, opening, document).await
+        }
+    };
+}
+
+endpoint! {
+    /// List an opening's bookings, for staff, doors and the shop.
+    bookings(Bookings), path = "/v1/openings/{opening}/bookings", tag = "seats", permission = reading_guests;
+    /// A page of bookings.
+    BookingsDocument(ListedBooking, BookingId)
+}
+
+endpoint! {
+    /// List an opening's refunds: every cancellation, and every payment that booked nothing.
+    refunds(Refunds), path = "/v1/openings/{opening}/refunds", tag = "seats", permission = reading_staff;
+    /// A page of refunds.
+    RefundsDocument(ListedRefund, RefundId)
+}
+
+endpoint! {
+    /// List an opening's holds, for staff and the shop.
+    holds(Holds), path = "/v1/openings/{opening}/holds", tag = "seats", permission = reading_staff;
+    /// A page of holds.
+    HoldsDocument(ListedHold, HoldId)
+}
+
+endpoint! {
+    /// List an opening's visitors. A place that another ticket took over is listed once.
+    visitors(Visitors), path = "/v1/openings/{opening}/visitors", tag = "queue", permission = reading_staff;
+    /// A page of visitors.
+    VisitorsDocument(ListedVisitor, Ticket)
+}
