@@ -1,7 +1,5 @@
 //! The contract of the stores of subject keys, on each of them.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
 use std::sync::Arc;
 
 use sqlx::postgres::PgPool;

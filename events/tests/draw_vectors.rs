@@ -1,10 +1,8 @@
 //! Draws with proofs, true and changed, as files for the page's own check
 //! (`web/waiting-room/verify.js`): what it must find of each.
 //!
-//! `USHER_STACK_WRITE=1 cargo test -p usher-events --test draw_vectors` writes
+//! `USHER_STACK_WRITE=1 cargo test -p usher-events --test events draw_vectors` writes
 //! them anew.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::path::PathBuf;
 

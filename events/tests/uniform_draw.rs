@@ -2,8 +2,6 @@
 //! lobby. The seeds are fixed, so that a test finds the same every time; the
 //! critical values are those that one fair draw in a thousand exceeds.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
 use std::collections::HashMap;
 
 use sha2::{Digest as _, Sha256};

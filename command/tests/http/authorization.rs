@@ -3,9 +3,9 @@
 use axum::http::Method;
 use serde_json::Value;
 
-use crate::calls::{Call, MERCHANT, OPERATOR, OTHER_OPERATOR, id, put, visitor};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, confirm, hold, join, schedule};
+use crate::http::calls::{Call, MERCHANT, OPERATOR, OTHER_OPERATOR, id, put, visitor};
+use crate::http::instance::Instance;
+use crate::http::scenes::{CONCERT, confirm, hold, join, schedule};
 
 /// A call of the route, by nobody, with a body that nobody can read.
 fn call_of(template: &str, method: &str) -> Call {
@@ -103,7 +103,7 @@ async fn a_secret_is_good_for_its_own_ticket_only() {
 #[tokio::test]
 async fn an_operator_with_a_prefix_manages_what_begins_with_it() {
     let instance = Instance::new().await;
-    let body = crate::scenes::opening(3_600);
+    let body = crate::http::scenes::opening(3_600);
     instance.refused(schedule(&body).by(OTHER_OPERATOR)).await.problem(403, "forbidden");
     instance.send(&put("/v1/openings/play-1").by(OTHER_OPERATOR).json(&body)).await.expect(201);
 }

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 use usher_http::body::{LARGE, SMALL};
 
-use crate::calls::{Answer, Call, OPERATOR, delete, id, patch, post, put, visitor};
-use crate::instance::Instance;
-use crate::scenes::{
+use crate::http::calls::{Answer, Call, OPERATOR, delete, id, patch, post, put, visitor};
+use crate::http::instance::Instance;
+use crate::http::scenes::{
     CONCERT, admit, cancel_seat, confirm, hold, in_s, join, opening, schedule, seating, swap,
 };
 
@@ -210,7 +210,8 @@ async fn fields_that_nobody_knows_and_values_of_another_type_are_named() {
     let instance = Instance::new().await;
     let [a] = instance.inside(['a']).await;
     let held = |body| put(format!("{CONCERT}/holds/{}", id(1))).by(&a.secret).json(&body);
-    let booked = |body| put(format!("{CONCERT}/bookings/{}", id(1))).by(crate::calls::MERCHANT).json(&body);
+    let booked =
+        |body| put(format!("{CONCERT}/bookings/{}", id(1))).by(crate::http::calls::MERCHANT).json(&body);
     let change = |body| patch(CONCERT).by(OPERATOR).key(1).json(&body);
     let policy = |body| patch(format!("{CONCERT}/policy")).by(OPERATOR).key(1).json(&body);
     let message = |body| put(format!("{CONCERT}/message")).by(OPERATOR).json(&body);
@@ -340,17 +341,17 @@ async fn an_opening_that_does_not_exist_is_unknown_to_every_command() {
         put(format!("{CONCERT}/message")).by(OPERATOR).json(&json!({"message": "x"})),
         admit(1, 1),
         join(&a),
-        crate::scenes::leave(&a),
-        crate::scenes::present(&a),
-        crate::scenes::enter(&a),
-        crate::scenes::leave_window(&a),
+        crate::http::scenes::leave(&a),
+        crate::http::scenes::present(&a),
+        crate::http::scenes::enter(&a),
+        crate::http::scenes::leave_window(&a),
         hold(1, &a, &["G7"]),
-        crate::scenes::hold_best(1, &a, json!({"count": 1})),
+        crate::http::scenes::hold_best(1, &a, json!({"count": 1})),
         swap(1, 1, &a, &["G7"]),
-        crate::scenes::extend(1, 2, &a),
-        crate::scenes::release(1, &a),
+        crate::http::scenes::extend(1, 2, &a),
+        crate::http::scenes::release(1, &a),
         confirm(1, 1, "p-1"),
-        crate::scenes::cancel(1),
+        crate::http::scenes::cancel(1),
         cancel_seat(1, "G7"),
     ] {
         let unknown = instance.refused(call).await.problem(404, "unknown-opening");

@@ -3,9 +3,9 @@
 
 use serde_json::{Value, json};
 
-use crate::calls::{Call, OPERATOR, put, visitor};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, in_s, join, opening, schedule};
+use crate::http::calls::{Call, OPERATOR, put, visitor};
+use crate::http::instance::Instance;
+use crate::http::scenes::{CONCERT, in_s, join, opening, schedule};
 
 const SIGNATURE: &str =
     "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";

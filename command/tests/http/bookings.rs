@@ -3,9 +3,11 @@
 use axum::http::Method;
 use serde_json::json;
 
-use crate::calls::{Call, MERCHANT, OPERATOR, id, post, put};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, cancel, cancel_seat, confirm, enter, extend, hold, opening, release, swap};
+use crate::http::calls::{Call, MERCHANT, OPERATOR, id, post, put};
+use crate::http::instance::Instance;
+use crate::http::scenes::{
+    CONCERT, cancel, cancel_seat, confirm, enter, extend, hold, opening, release, swap,
+};
 
 #[tokio::test]
 async fn a_paid_hold_is_booked_once_under_whatever_booking_id() {

@@ -7,9 +7,9 @@ use rand::{Rng, SeedableRng};
 use serde_json::{Value, json};
 use usher_events::plan::Plan;
 
-use crate::calls::{OPERATOR, put};
-use crate::instance::Instance;
-use crate::scenes::CONCERT;
+use crate::http::calls::{OPERATOR, put};
+use crate::http::instance::Instance;
+use crate::http::scenes::CONCERT;
 
 const PLANS: usize = 400;
 

@@ -12,9 +12,11 @@ use usher_command::writer::WriterConfig;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
-use crate::calls::{Call, OPERATOR, Visitor, id, patch, put, visitor};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, admit, confirm, enter, hold, join, leave, leave_window, opening, schedule};
+use crate::http::calls::{Call, OPERATOR, Visitor, id, patch, put, visitor};
+use crate::http::instance::Instance;
+use crate::http::scenes::{
+    CONCERT, admit, confirm, enter, hold, join, leave, leave_window, opening, schedule,
+};
 
 /// PKCS #8 of an Ed25519 seed, up to the seed.
 const PKCS8: [u8; 16] =
@@ -178,7 +180,7 @@ async fn no_key_is_made_for_an_opening_that_does_not_exist_or_is_closed() {
     let shop = Shop::new().await;
     shop.instance.refused(join_as('a', "kim")).await.problem(404, "unknown-opening");
     shop.instance.open_with(for_claims(opening(-1))).await;
-    let close = crate::calls::post(format!("{CONCERT}/close")).by(OPERATOR).key(1);
+    let close = crate::http::calls::post(format!("{CONCERT}/close")).by(OPERATOR).key(1);
     shop.instance.send(&close).await.expect(200);
     shop.instance.refused(join_as('a', "kim")).await.problem(409, "wrong-state");
     assert!(shop.store.openings().await.unwrap().is_empty());

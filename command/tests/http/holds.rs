@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::calls::{OPERATOR, OTHER_OPERATOR, id, put};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, confirm, extend, hold, hold_best, in_s, opening, release, swap};
+use crate::http::calls::{OPERATOR, OTHER_OPERATOR, id, put};
+use crate::http::instance::Instance;
+use crate::http::scenes::{CONCERT, confirm, extend, hold, hold_best, in_s, opening, release, swap};
 
 #[tokio::test]
 async fn seats_are_held_once_and_the_same_again_answers_as_it_is_now() {
@@ -142,11 +142,14 @@ async fn a_closed_opening_lets_live_holds_finish_and_takes_no_new_ones() {
     instance.open_with(body).await;
     let [a] = instance.let_in(['a']).await;
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
-    let close = crate::calls::post(format!("{}/close", crate::scenes::CONCERT));
-    instance.send(&close.by(crate::calls::OPERATOR).key(5)).await.expect(200);
+    let close = crate::http::calls::post(format!("{}/close", crate::http::scenes::CONCERT));
+    instance.send(&close.by(crate::http::calls::OPERATOR).key(5)).await.expect(200);
     instance.refused(hold(2, &a, &["G6"])).await.problem(409, "wrong-state");
-    instance.refused(crate::scenes::join(&crate::calls::visitor('b'))).await.problem(409, "wrong-state");
-    instance.send(&crate::scenes::confirm(3, 1, "p-1").by(&a.secret)).await.expect(201);
+    instance
+        .refused(crate::http::scenes::join(&crate::http::calls::visitor('b')))
+        .await
+        .problem(409, "wrong-state");
+    instance.send(&crate::http::scenes::confirm(3, 1, "p-1").by(&a.secret)).await.expect(201);
 }
 
 #[tokio::test]

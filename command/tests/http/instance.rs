@@ -24,8 +24,8 @@ use usher_http::server::{Gate, layered};
 use usher_log::Log;
 use usher_log::embedded::EmbeddedLog;
 
-use crate::calls::{Answer, Call, MERCHANT, OPERATOR, OTHER_OPERATOR};
-use crate::openapi::check;
+use crate::http::calls::{Answer, Call, MERCHANT, OPERATOR, OTHER_OPERATOR};
+use crate::http::openapi::check;
 
 pub(crate) const PARTITIONS: u32 = 4;
 

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use usher_http::openapi::check::{Answered, ApiSpec};
 
-use crate::calls::{Answer, Call};
-use crate::instance::Instance;
+use crate::http::calls::{Answer, Call};
+use crate::http::instance::Instance;
 
 /// Panics unless the answer is one that the route announces.
 #[track_caller]

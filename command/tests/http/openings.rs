@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use crate::calls::{OPERATOR, id, patch, post, put, visitor};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, admit, enter, in_s, join, opening, schedule, seating};
+use crate::http::calls::{OPERATOR, id, patch, post, put, visitor};
+use crate::http::instance::Instance;
+use crate::http::scenes::{CONCERT, admit, enter, in_s, join, opening, schedule, seating};
 
 #[tokio::test]
 async fn an_opening_is_scheduled_once_and_the_same_again_answers_as_it_is_now() {

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use usher_log::simulated::SimulatedLog;
 
-use crate::calls::visitor;
-use crate::instance::{Instance, PARTITIONS, writer_config};
-use crate::scenes::join;
+use crate::http::calls::visitor;
+use crate::http::instance::{Instance, PARTITIONS, writer_config};
+use crate::http::scenes::join;
 
 #[tokio::test]
 async fn a_full_mailbox_refuses_at_once_and_says_when_to_come_again() {

@@ -8,9 +8,9 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::pass::Visit;
 
-use crate::calls::{Call, Visitor, delete, id, put};
-use crate::instance::{Instance, passes};
-use crate::scenes::{CONCERT, confirm, enter, extend, hold, leave_window, release};
+use crate::http::calls::{Call, Visitor, delete, id, put};
+use crate::http::instance::{Instance, passes};
+use crate::http::scenes::{CONCERT, confirm, enter, extend, hold, leave_window, release};
 
 fn by_pass(call: Call, pass: &str) -> Call {
     call.by(pass)
@@ -75,7 +75,7 @@ async fn a_pass_holds_extends_and_releases_seats_of_its_visitor() {
 #[tokio::test]
 async fn a_pass_is_good_for_nothing_else() {
     let instance = Instance::new().await;
-    let mut body = crate::scenes::opening(-1);
+    let mut body = crate::http::scenes::opening(-1);
     body["policy"]["payment"] = json!("none");
     instance.open_with(body).await;
     let [a] = instance.let_in(['a']).await;
@@ -88,7 +88,7 @@ async fn a_pass_is_good_for_nothing_else() {
         delete(ticket),
         confirm(2, 1, "p-1"),
         delete(format!("{CONCERT}/bookings/{}", id(2))),
-        crate::scenes::present(&a),
+        crate::http::scenes::present(&a),
     ] {
         instance.refused(by_pass(call, &pass)).await.problem(401, "unauthorized");
     }

@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use crate::calls::{Call, MERCHANT, OPERATOR, delete, id, put};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, confirm, enter, hold, opening, release, swap};
+use crate::http::calls::{Call, MERCHANT, OPERATOR, delete, id, put};
+use crate::http::instance::Instance;
+use crate::http::scenes::{CONCERT, confirm, enter, hold, opening, release, swap};
 
 fn payment(hold: u128, payment: u128) -> String {
     format!("{CONCERT}/holds/{}/payments/{}", id(hold), id(payment))

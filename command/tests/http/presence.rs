@@ -12,10 +12,10 @@ use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use usher_log::simulated::SimulatedLog;
 
-use crate::calls::{Call, OPERATOR, Visitor, post, visitor};
-use crate::forwarding::{TIMEOUT, at, owner_and_other};
-use crate::instance::{Instance, PARTITIONS};
-use crate::scenes::{CONCERT, admit, enter, join, leave, opening, present};
+use crate::http::calls::{Call, OPERATOR, Visitor, post, visitor};
+use crate::http::forwarding::{TIMEOUT, at, owner_and_other};
+use crate::http::instance::{Instance, PARTITIONS};
+use crate::http::scenes::{CONCERT, admit, enter, join, leave, opening, present};
 
 /// An instance in which a second of presence lasts a hundredth, with an
 /// opening whose visitors are away after ten of them.

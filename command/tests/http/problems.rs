@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::calls::{OPERATOR, id, put, visitor};
-use crate::instance::Instance;
-use crate::scenes::{
+use crate::http::calls::{OPERATOR, id, put, visitor};
+use crate::http::instance::Instance;
+use crate::http::scenes::{
     CONCERT, admit, confirm, enter, extend, hold, hold_best, join, leave, opening, present, release, schedule,
 };
 
@@ -23,7 +23,9 @@ macro_rules! shows {
         let answer = $instance.send(&$call).await;
         assert!(answer.status >= 400, "{}", answer.body);
         let name = answer.body["type"].as_str().unwrap().trim_start_matches("urn:usher:problem:").to_owned();
-        insta::assert_json_snapshot!(name, steady(answer.body));
+        insta::with_settings!({ prepend_module_to_snapshot => false }, {
+            insta::assert_json_snapshot!(format!("http__problems__{name}"), steady(answer.body));
+        });
     }};
 }
 

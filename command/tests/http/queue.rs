@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use crate::calls::{Call, delete, visitor};
-use crate::instance::Instance;
-use crate::scenes::{admit, enter, hold, join, leave, leave_window, opening, present};
+use crate::http::calls::{Call, delete, visitor};
+use crate::http::instance::Instance;
+use crate::http::scenes::{admit, enter, hold, join, leave, leave_window, opening, present};
 
 #[tokio::test]
 async fn who_joins_the_lobby_has_no_number_yet_and_joins_once() {
@@ -133,7 +133,7 @@ async fn what_is_told_is_told_as_of_a_position_that_only_grows() {
     };
     let a = position(instance.send(&join(&visitor('a'))).await.expect(201));
     let b = position(instance.send(&join(&visitor('b'))).await.expect(201));
-    let unknown = delete(format!("{}/holds/{}", crate::scenes::CONCERT, crate::calls::id(1)));
+    let unknown = delete(format!("{}/holds/{}", crate::http::scenes::CONCERT, crate::http::calls::id(1)));
     let unknown = unknown.by(&visitor('a').secret);
     let refused = position(instance.send(&unknown).await.problem(404, "unknown-hold"));
     assert_eq!(b, (a.0.clone(), a.1 + 1));

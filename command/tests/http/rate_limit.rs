@@ -14,10 +14,10 @@ use usher_events::ids::Ticket;
 use usher_http::peer::{Peer, Proxies};
 use usher_log::simulated::SimulatedLog;
 
-use crate::calls::{Answer, Call, put, visitor};
-use crate::forwarding::TIMEOUT;
-use crate::instance::{Instance, PARTITIONS, read, writer_config};
-use crate::scenes::{CONCERT, admit, enter, join, leave, opening, schedule};
+use crate::http::calls::{Answer, Call, put, visitor};
+use crate::http::forwarding::TIMEOUT;
+use crate::http::instance::{Instance, PARTITIONS, read, writer_config};
+use crate::http::scenes::{CONCERT, admit, enter, join, leave, opening, schedule};
 
 const HOME: &str = "192.0.2.1";
 const SCHOOL: &str = "192.0.2.2";

@@ -4,9 +4,9 @@ use axum::http::Method;
 use serde_json::{Value, json};
 use usher_http::receipt::Receipt;
 
-use crate::calls::{Call, put, visitor};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, join};
+use crate::http::calls::{Call, put, visitor};
+use crate::http::instance::Instance;
+use crate::http::scenes::{CONCERT, join};
 
 fn receipt(ticket: &str) -> Call {
     Call { method: Method::POST, ..put(format!("{CONCERT}/tickets/{ticket}/receipt")).json(&json!({})) }

@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 use usher_events::time::Timestamp;
 
-use crate::calls::{Call, MERCHANT, OPERATOR, Visitor, delete, id, patch, post, put};
-use crate::instance::Instance;
+use crate::http::calls::{Call, MERCHANT, OPERATOR, Visitor, delete, id, patch, post, put};
+use crate::http::instance::Instance;
 
 pub(crate) const CONCERT: &str = "/v1/openings/concert";
 
@@ -133,7 +133,7 @@ impl Instance {
     }
 
     pub(crate) async fn let_in<const N: usize>(&self, letters: [char; N]) -> [Visitor; N] {
-        let visitors = letters.map(crate::calls::visitor);
+        let visitors = letters.map(crate::http::calls::visitor);
         for (n, visitor) in (910..).zip(&visitors) {
             self.send(&join(visitor)).await.expect(201);
             self.send(&admit(n, 1)).await.expect(201);

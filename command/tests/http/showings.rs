@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::calls::{Call, OPERATOR, patch, put};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, confirm, hold};
+use crate::http::calls::{Call, OPERATOR, patch, put};
+use crate::http::instance::Instance;
+use crate::http::scenes::{CONCERT, confirm, hold};
 
 fn change(key: u128, body: &Value) -> Call {
     patch(format!("{CONCERT}/showings/evening")).by(OPERATOR).key(100 + key).json(body)

@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::calls::{Call, MERCHANT, OPERATOR, id, patch, post, put};
-use crate::instance::Instance;
-use crate::scenes::{CONCERT, cancel, confirm, hold};
+use crate::http::calls::{Call, MERCHANT, OPERATOR, id, patch, post, put};
+use crate::http::instance::Instance;
+use crate::http::scenes::{CONCERT, cancel, confirm, hold};
 
 /// G7 is booked: its reference, and its code.
 async fn booked() -> (Instance, String, String) {

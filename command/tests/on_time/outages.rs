@@ -5,7 +5,7 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Refusal};
 
-use crate::writer::{Writer, at, policy, visitor};
+use crate::on_time::writer::{Writer, at, policy, visitor};
 
 /// Opens at 0, drains after 10 minutes, closes after 20; three in the lobby.
 fn planned() -> Writer {

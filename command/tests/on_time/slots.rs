@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 use usher_opening::{Command, Refusal};
 use uuid::Uuid;
 
-use crate::writer::{Writer, at, evening, ms, policy, seat, visitor};
+use crate::on_time::writer::{Writer, at, evening, ms, policy, seat, visitor};
 
 /// How long a free slot may wait for the next visitor, in milliseconds.
 const WITHIN_MS: i64 = 200;

@@ -14,7 +14,7 @@ use usher_log::simulated::{Faults, SimulatedLog};
 use usher_opening::{Command, Refusal, Request};
 use usher_shelf::Shelf;
 
-use crate::crowd::{self, Crowd, opening};
+use crate::simulation::crowd::{self, Crowd, opening};
 
 /// How many things happen before the world is left in peace.
 const STEPS: usize = 2_500;

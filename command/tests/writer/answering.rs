@@ -8,8 +8,8 @@ use usher_events::time::Timestamp;
 use usher_log::record::MAX_RECORD_BYTES;
 use usher_opening::{Command, Refusal, Resource, SeatProblem};
 
-use crate::asks::{enter, hold, join, keys, message, schedule};
-use crate::bench::{Bench, PATIENCE_S, config};
+use crate::writer::asks::{enter, hold, join, keys, message, schedule};
+use crate::writer::bench::{Bench, PATIENCE_S, config};
 
 #[test]
 fn a_success_is_told_when_its_event_is_durable_and_not_before() {
@@ -269,7 +269,7 @@ fn what_is_larger_than_a_record_may_be_is_refused_and_ends_no_tenure() {
     let mut plan = asked.plans.values().next().unwrap().clone();
     let row = &mut plan.seating.zones[0].rows[0].seats;
     let seat = row[0].clone();
-    row.extend((0..90_000).map(|i| Seat { seat_guid: crate::asks::seat(1_000 + i), ..seat.clone() }));
+    row.extend((0..90_000).map(|i| Seat { seat_guid: crate::writer::asks::seat(1_000 + i), ..seat.clone() }));
     asked.plans.extend((0..3).map(|i| (PlanName::new(&format!("hall-{i}")).unwrap(), plan.clone())));
     let token = bench.ask(0, Command::Schedule(asked));
     let (refusal, _) = bench.expect_refused(token);

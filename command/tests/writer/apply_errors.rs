@@ -9,8 +9,8 @@ use usher_log::record::{Headers, Record, encode};
 use usher_log::tenure::Stamp;
 use uuid::Uuid;
 
-use crate::asks::{join, opening, seat, showing, ticket};
-use crate::bench::{Bench, config};
+use crate::writer::asks::{join, opening, seat, showing, ticket};
+use crate::writer::bench::{Bench, config};
 
 /// Another version of usher takes the partition over, and releases a hold that
 /// nobody has; where that stands.

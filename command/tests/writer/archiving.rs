@@ -10,8 +10,8 @@ use usher_log::tenure::{Stamp, named};
 use usher_opening::Refusal;
 use uuid::Uuid;
 
-use crate::asks::{at, join, keys, message, opening, schedule};
-use crate::bench::{Bench, config};
+use crate::writer::asks::{at, join, keys, message, opening, schedule};
+use crate::writer::bench::{Bench, config};
 
 const DAY_S: i64 = 86_400;
 /// The showing begins a day after the opening opens.

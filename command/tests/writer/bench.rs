@@ -16,7 +16,7 @@ use usher_log::{AppendError, Report};
 use usher_opening::{Command, Refusal};
 use usher_shelf::Shelf;
 
-use crate::asks::{at, keys, opening, request, schedule};
+use crate::writer::asks::{at, keys, opening, request, schedule};
 
 /// How long a command waits for a writer.
 pub(crate) const PATIENCE_S: i64 = 8;
@@ -102,12 +102,12 @@ impl Bench {
         let mut bench = Self::scheduled();
         bench.pass_to(at(1));
         for visitor in 1..=3 {
-            bench.done(0, crate::asks::join(visitor));
+            bench.done(0, crate::writer::asks::join(visitor));
         }
         bench.pass_to(at(2));
         bench.land(0);
         for visitor in 1..=2 {
-            bench.done(0, crate::asks::enter(visitor));
+            bench.done(0, crate::writer::asks::enter(visitor));
         }
         bench
     }

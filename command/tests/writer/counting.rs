@@ -4,8 +4,8 @@ use usher_events::event::{Event, RefusalsCounted};
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Schedule};
 
-use crate::asks::{at, enter, hold, join, keys, message, schedule, seat, showing};
-use crate::bench::Bench;
+use crate::writer::asks::{at, enter, hold, join, keys, message, schedule, seat, showing};
+use crate::writer::bench::Bench;
 
 fn counted(bench: &Bench) -> Vec<RefusalsCounted> {
     let count = |event| match event {

@@ -11,8 +11,8 @@ use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Decision, Fact, Opening, Refusal, Resource};
 
-use crate::asks::{cancel, confirm, enter, hold, join, message, request};
-use crate::bench::{Bench, config};
+use crate::writer::asks::{cancel, confirm, enter, hold, join, message, request};
+use crate::writer::bench::{Bench, config};
 
 /// What somebody asks, and how long after the last one.
 #[derive(Debug, Clone)]

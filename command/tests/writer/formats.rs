@@ -11,8 +11,8 @@ use usher_events::ids::{HoldId, PaymentId};
 use usher_opening::{Command, Refusal};
 use uuid::Uuid;
 
-use crate::asks::{hold, join, keys, schedule};
-use crate::bench::{Bench, config};
+use crate::writer::asks::{hold, join, keys, schedule};
+use crate::writer::bench::{Bench, config};
 
 /// An instance beside which one runs that reads format 1, until the test says otherwise.
 fn beside_an_older_one() -> (Bench, Arc<AtomicU32>) {
@@ -43,11 +43,11 @@ fn an_opening_with_a_rule_that_an_older_instance_does_not_know_waits_until_that_
 fn all_else_goes_on_beside_an_older_instance_and_is_written_as_that_reads_it() {
     let (mut bench, _) = beside_an_older_one();
     bench.done(0, schedule(&keys("k")));
-    bench.pass_to(crate::asks::at(1));
+    bench.pass_to(crate::writer::asks::at(1));
     bench.done(0, join(1));
-    bench.pass_to(crate::asks::at(2));
+    bench.pass_to(crate::writer::asks::at(2));
     bench.land(0);
-    bench.done(0, crate::asks::enter(1));
+    bench.done(0, crate::writer::asks::enter(1));
     bench.done(0, hold(1, 1, &[0]));
     let started =
         Command::StartPayment { hold: HoldId(Uuid::from_u128(1)), payment: PaymentId(Uuid::from_u128(7)) };

@@ -7,7 +7,7 @@ use usher_events::event::{KeyAction, KeyChange};
 use usher_events::ids::Hash;
 use usher_events::time::Timestamp;
 
-use crate::bench::{Bench, config};
+use crate::writer::bench::{Bench, config};
 
 fn revocations(count: usize) -> Vec<KeyChange> {
     let action = |n| KeyAction::Revoked { name: format!("door-{n}"), sha256: Hash::default() };

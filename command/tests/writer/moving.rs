@@ -4,8 +4,8 @@ use usher_command::writer::{Owner, Reply};
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
 
-use crate::asks::{at, enter, hold, join};
-use crate::bench::Bench;
+use crate::writer::asks::{at, enter, hold, join};
+use crate::writer::bench::Bench;
 
 fn is_elsewhere(reply: Option<&Reply>, address: &str) -> bool {
     matches!(reply, Some(Reply::Elsewhere(Owner::Other(to))) if &**to == address)

@@ -3,8 +3,8 @@
 use serde_json::Value;
 use usher_command::writer::{PartitionState, Snapshots};
 
-use crate::asks::{join, keys, message, schedule};
-use crate::bench::{Bench, config};
+use crate::writer::asks::{join, keys, message, schedule};
+use crate::writer::bench::{Bench, config};
 
 /// What a file gives back of a node's state.
 fn snapshot(bench: &mut Bench, node: usize) -> PartitionState {

@@ -9,8 +9,8 @@ use usher_log::tenure::Stamp;
 use usher_opening::{Command, Due};
 use uuid::Uuid;
 
-use crate::asks::{at, join, keys, opening, schedule};
-use crate::bench::{Bench, PATIENCE_S, config};
+use crate::writer::asks::{at, join, keys, opening, schedule};
+use crate::writer::bench::{Bench, PATIENCE_S, config};
 
 #[test]
 fn commands_wait_while_it_takes_over_and_are_decided_when_it_serves() {

@@ -17,7 +17,7 @@ use usher_log::partition::partition_of;
 use usher_log::simulated::SimulatedLog;
 use usher_opening::{Command, Refusal};
 
-use crate::asks::{enter, join, keys, message, opening, request, schedule_at, ticket};
+use crate::writer::asks::{enter, join, keys, message, opening, request, schedule_at, ticket};
 
 const PARTITIONS: u32 = 4;
 

@@ -3,8 +3,8 @@
 use usher_events::event::{Event, TicketState};
 use usher_events::time::Timestamp;
 
-use crate::asks::{at, enter, hold, keys, opening, schedule, ticket};
-use crate::bench::Bench;
+use crate::writer::asks::{at, enter, hold, keys, opening, schedule, ticket};
+use crate::writer::bench::Bench;
 
 fn kinds(events: &[Event]) -> Vec<&'static str> {
     events.iter().map(Event::kind).collect()
@@ -44,7 +44,7 @@ fn due_timers_are_decided_before_a_command() {
     let mut bench = Bench::scheduled();
     // No tick came since the opening opened.
     bench.now = at(5);
-    let token = bench.ask(0, crate::asks::join(1));
+    let token = bench.ask(0, crate::writer::asks::join(1));
     bench.land(0);
     bench.expect_done(token);
     let kinds = kinds(&bench.events());

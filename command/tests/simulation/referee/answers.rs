@@ -11,9 +11,9 @@ use usher_log::record::{Offset, StoredRecord};
 use usher_opening::{Command, Decision, Due, Opening, Refusal, Request, Resource};
 
 use super::{Valid, has_all, same_state};
-use crate::crowd::opening;
-use crate::rules::Rules;
-use crate::world::{Answer, HALF_A_YEAR_S, World};
+use crate::simulation::crowd::opening;
+use crate::simulation::rules::Rules;
+use crate::simulation::world::{Answer, HALF_A_YEAR_S, World};
 
 /// What the log tells at one position.
 struct Replay<'a> {

@@ -13,8 +13,8 @@ use usher_events::ids::Hash;
 use usher_log::record::{StoredRecord, chain};
 use usher_opening::schedule_id;
 
-use crate::crowd::{self, opening};
-use crate::world::{Summary, World};
+use crate::simulation::crowd::{self, opening};
+use crate::simulation::world::{Summary, World};
 
 /// A valid record with its event.
 struct Valid<'a> {

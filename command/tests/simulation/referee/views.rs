@@ -13,8 +13,8 @@ use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::{Checkpoint, Store, ViewError};
 
 use super::Valid;
-use crate::crowd::opening;
-use crate::world::World;
+use crate::simulation::crowd::opening;
+use crate::simulation::world::World;
 
 /// Both views of the log.
 struct Views {

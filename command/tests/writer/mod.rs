@@ -1,8 +1,6 @@
 //! The writer of a partition: when it takes over, serves, answers, counts and
 //! hands over; by hand on the simulated log, and in threads on real ones.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
 mod answering;
 mod apply_errors;
 mod archiving;

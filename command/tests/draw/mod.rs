@@ -1,8 +1,6 @@
 //! The draw as the writer holds it: hashed in other threads, with a beacon's
 //! round or without one, and across a change of owner.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
 mod desk;
 
 use usher_command::writer::Reply;

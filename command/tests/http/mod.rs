@@ -3,18 +3,16 @@
 //! Every answer is compared with what the OpenAPI document says of its route,
 //! wherever it is asked for.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
 mod authorization;
 mod bad_input;
 mod beacons;
 mod bookings;
 mod broken_plans;
-mod calls;
+pub(crate) mod calls;
 mod claims;
 mod forwarding;
 mod holds;
-mod instance;
+pub(crate) mod instance;
 mod openapi;
 mod openings;
 mod overload;
@@ -25,6 +23,6 @@ mod problems;
 mod queue;
 mod rate_limit;
 mod receipts;
-mod scenes;
+pub(crate) mod scenes;
 mod showings;
 mod staff;

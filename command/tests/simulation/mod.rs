@@ -1,14 +1,14 @@
 //! The real writer on the simulated log: many seeds, every fault, and after
 //! each run every rule that never bends, checked from the log alone.
 //!
-//! A failing seed is printed; `USHER_STACK_SEED=n cargo test --test
-//! simulation` runs that one again, exactly as it was.
+//! A failing seed is printed; `USHER_STACK_SEED=n cargo test -p usher-command
+//! --test command simulation::` runs that one again, exactly as it was.
 //!
 //! That it finds what is wrong is shown by taking a rule of the writer away:
-//! `cargo test -p usher-command --test simulation it_bites -- --nocapture`
+//! `cargo test -p usher-command --test command it_bites -- --nocapture`
 //! says for each at which seed it is caught, and how.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
+#![allow(clippy::print_stdout)]
 
 mod crowd;
 #[macro_use]
@@ -21,7 +21,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use usher_command::writer::WriterRules;
 
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// How many seeds each run of the tests plays.
 const SEEDS: u64 = 1_500;
