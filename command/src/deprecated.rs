@@ -6,7 +6,7 @@ pub type JoinRates = crate::http::JoinRateLimits;
 #[deprecated(note = "renamed to `LogLocation`")]
 pub type Place = crate::writer::LogLocation;
 
-impl crate::writer::Partition {
+impl<T> crate::writer::Partition<T> {
     #[deprecated(note = "renamed to `evict`")]
     pub fn rest(&mut self, now: usher_events::time::Timestamp) {
         self.evict(now);

@@ -72,7 +72,7 @@ enum Found {
     /// It is at rest.
     Evicted,
     /// Its room.
-    PresenceTable(Arc<PresenceTable>),
+    Table(Arc<PresenceTable>),
 }
 
 /// What one opening's writer is to be told: tickets by index.
@@ -87,7 +87,7 @@ impl PartitionPresence {
     fn find(&self, opening: &OpeningId) -> Option<Found> {
         let tables = self.tables.read().unwrap_or_else(PoisonError::into_inner);
         Some(match tables.as_ref()?.get(opening) {
-            Some(Some(table)) => Found::PresenceTable(Arc::clone(table)),
+            Some(Some(table)) => Found::Table(Arc::clone(table)),
             Some(None) => Found::Evicted,
             None => Found::Nothing,
         })
@@ -165,7 +165,7 @@ impl Presence {
             match (what.last(), slot.find(&opening)) {
                 (Some(What::Archived), _) => slot.change(|tables| drop(tables.remove(&opening))),
                 (Some(What::Rests), _) => slot.change(|tables| drop(tables.insert(opening, None))),
-                (_, Some(Found::PresenceTable(table))) => table.apply(&what, tick),
+                (_, Some(Found::Table(table))) => table.apply(&what, tick),
                 _ => {}
             }
         }
@@ -187,7 +187,7 @@ impl Presence {
         let position = slot.position.load(Ordering::Relaxed);
         self.heartbeats.fetch_add(1, Ordering::Relaxed);
         let heard = match slot.find(opening)? {
-            Found::PresenceTable(table) => table.heard(ticket, self.now(), true).map(Some),
+            Found::Table(table) => table.heard(ticket, self.now(), true).map(Some),
             Found::Evicted => Ok(None),
             Found::Nothing => Err(Refusal::UnknownOpening),
         };
@@ -196,7 +196,7 @@ impl Presence {
 
     /// A visitor sends a command, which shows that they are there.
     pub(crate) fn sign_of_life(&self, partition: PartitionId, opening: &OpeningId, ticket: &Ticket) {
-        if let Some(Found::PresenceTable(table)) = self.slot(partition).and_then(|slot| slot.find(opening)) {
+        if let Some(Found::Table(table)) = self.slot(partition).and_then(|slot| slot.find(opening)) {
             // Who is unknown or gone is the command's to say.
             drop(table.heard(ticket, self.now(), false));
         }
