@@ -1,9 +1,12 @@
 //! Whether answers are as the OpenAPI document says. For tests.
 
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use jsonschema::{Draft, Keyword, ValidationError, Validator};
 use serde_json::Value;
 use usher_events::time::Timestamp;
 use utoipa::openapi::OpenApi;
-use uuid::Uuid;
 
 use crate::problem::TYPE_PREFIX;
 
@@ -11,6 +14,8 @@ use crate::problem::TYPE_PREFIX;
 #[derive(Debug, Clone)]
 pub struct ApiSpec {
     document: Value,
+    /// Compiled schemas, by their JSON text.
+    validators: Arc<Mutex<HashMap<String, Arc<Validator>>>>,
 }
 
 /// One route: its template, its method in lower case, what is said of it.
@@ -34,7 +39,7 @@ pub struct Answered<'a> {
 impl ApiSpec {
     /// Of the routes that `openapi` describes.
     pub fn new(openapi: &OpenApi) -> Self {
-        Self { document: serde_json::to_value(openapi).unwrap_or_default() }
+        Self { document: serde_json::to_value(openapi).unwrap_or_default(), validators: Arc::default() }
     }
 
     /// The document.
@@ -82,51 +87,71 @@ impl ApiSpec {
         self.fits(&content["schema"], answered.body).map_err(|(at, fault)| format!("body{at}: {fault}"))
     }
 
-    /// Whether `value` is as `schema` says, or where and why not.
+    /// Validates `value` against `schema`. An error has a JSON pointer and a reason.
     pub fn fits(&self, schema: &Value, value: &Value) -> Result<(), (String, String)> {
-        let schema = self.schema(schema);
-        for any in ["oneOf", "anyOf"] {
-            if let Some(alternatives) = schema[any].as_array() {
-                let faults = alternatives.iter().map(|one| self.fits(one, value));
-                let faults: Result<Vec<()>, _> =
-                    faults.map(|fits| fits.map_or(Ok(()), |()| Err(()))).collect();
-                let none = || (String::new(), format!("{value} fits none of {}", schema[any]));
-                return faults.map_or(Ok(()), |_| Err(none()));
-            }
-        }
-        plain(schema, value).map_err(|fault| (String::new(), fault))?;
-        match value {
-            Value::Array(values) => {
-                let Some(items) = schema.get("items") else { return Ok(()) };
-                for (i, value) in values.iter().enumerate() {
-                    self.fits(items, value).map_err(|(at, fault)| (format!("[{i}]{at}"), fault))?;
-                }
-                Ok(())
-            }
-            Value::Object(_) => self.fits_object(schema, value),
-            _ => Ok(()),
-        }
+        let explain = |error: ValidationError<'_>| (error.instance_path().to_string(), error.to_string());
+        self.validator(schema).map_err(explain)?.validate(value).map_err(explain)
     }
 
-    fn fits_object(&self, schema: &Value, value: &Value) -> Result<(), (String, String)> {
-        let required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
-        if let Some(missing) = required.clone().find(|name| value.get(name).is_none()) {
-            return Err((String::new(), format!("`{missing}` is missing")));
+    fn validator(&self, schema: &Value) -> Result<Arc<Validator>, ValidationError<'static>> {
+        let mut validators = self.validators.lock().unwrap_or_else(PoisonError::into_inner);
+        let key = schema.to_string();
+        if let Some(validator) = validators.get(&key) {
+            return Ok(Arc::clone(validator));
         }
-        let others = match &schema["additionalProperties"] {
-            Value::Object(_) => Some(&schema["additionalProperties"]),
-            _ => None,
-        };
-        let open = schema.get("properties").is_none() || schema["additionalProperties"] == true;
-        for (name, value) in entries(value) {
-            let inside = |(at, fault)| (format!(".{name}{at}"), fault);
-            match schema["properties"].get(name).or(others) {
-                Some(schema) => self.fits(schema, value).map_err(inside)?,
-                None if open => {}
-                None => return Err((String::new(), format!("`{name}` is not announced"))),
+        let validator = jsonschema::options()
+            .with_draft(Draft::Draft202012)
+            .should_validate_formats(true)
+            .with_format("date-time", |text| Timestamp::parse_rfc3339(text).is_ok())
+            .with_keyword(NO_FLOAT, |_, _, _| Ok(Box::new(NoFloat)))
+            .build(&self.strict(schema, true))?;
+        Ok(Arc::clone(validators.entry(key).or_insert(Arc::new(validator))))
+    }
+
+    /// Inlines references, and rejects two things that JSON Schema allows: undocumented fields, and
+    /// `1.0` as an integer. A part of an `allOf` is not `whole`, so it allows the other parts' fields.
+    fn strict(&self, schema: &Value, whole: bool) -> Value {
+        let mut schema = self.schema(schema).clone();
+        let Some(keywords) = schema.as_object_mut() else { return schema };
+        for (keyword, value) in keywords.iter_mut() {
+            let (subschemas, whole): (Vec<_>, _) = match (keyword.as_str(), value) {
+                ("properties", Value::Object(properties)) => (properties.values_mut().collect(), true),
+                ("items" | "additionalProperties", subschema) => (vec![subschema], true),
+                ("prefixItems", Value::Array(items)) => (items.iter_mut().collect(), true),
+                ("oneOf" | "anyOf", Value::Array(choices)) => (choices.iter_mut().collect(), whole),
+                ("allOf", Value::Array(parts)) => (parts.iter_mut().collect(), false),
+                _ => continue,
+            };
+            for subschema in subschemas {
+                *subschema = self.strict(subschema, whole);
             }
         }
-        Ok(())
+        let has_fields = keywords.contains_key("properties") || keywords.contains_key("allOf");
+        if whole && has_fields && !keywords.contains_key("additionalProperties") {
+            keywords.insert("unevaluatedProperties".to_owned(), false.into());
+        }
+        let is_integer = |kind: &Value| {
+            kind == "integer" || kind.as_array().is_some_and(|kinds| kinds.contains(&"integer".into()))
+        };
+        if keywords.get("type").is_some_and(is_integer) {
+            keywords.insert(NO_FLOAT.to_owned(), true.into());
+        }
+        schema
+    }
+}
+
+const NO_FLOAT: &str = "x-no-float";
+
+/// Typed clients fail to parse `1.0` as an integer.
+struct NoFloat;
+
+impl<'i> Keyword<'i> for NoFloat {
+    fn validate(&self, value: &'i Value) -> Result<(), ValidationError<'i>> {
+        if value.is_f64() { Err(ValidationError::custom(format!("{value} is a float"))) } else { Ok(()) }
+    }
+
+    fn is_valid(&self, value: &'i Value) -> bool {
+        !value.is_f64()
     }
 }
 
@@ -141,43 +166,15 @@ fn leads(template: &str, path: &str) -> bool {
         && template.zip(path).all(|(expected, part)| expected.starts_with('{') || expected == part)
 }
 
-/// Type, format and choice, which need no look at other schemas.
-fn plain(schema: &Value, value: &Value) -> Result<(), String> {
-    let is = |kind: &Value| match kind.as_str() {
-        Some("integer") => value.is_i64() || value.is_u64(),
-        Some("number") => value.is_number(),
-        Some("string") => value.is_string(),
-        Some("boolean") => value.is_boolean(),
-        Some("array") => value.is_array(),
-        Some("object") => value.is_object(),
-        Some("null") => value.is_null(),
-        _ => false,
-    };
-    let kinds = &schema["type"];
-    let one = kinds.is_null() || is(kinds) || kinds.as_array().is_some_and(|kinds| kinds.iter().any(is));
-    if !one {
-        return Err(format!("{value} is no {kinds}"));
-    }
-    if schema["enum"].as_array().is_some_and(|choice| !choice.contains(value)) {
-        return Err(format!("{value} is none of {}", schema["enum"]));
-    }
-    let Some(text) = value.as_str() else { return Ok(()) };
-    let good = match schema["format"].as_str() {
-        Some("date-time") => Timestamp::parse_rfc3339(text).is_ok(),
-        Some("uuid") => text.parse::<Uuid>().is_ok(),
-        _ => true,
-    };
-    if good { Ok(()) } else { Err(format!("{value} is no {}", schema["format"])) }
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
 
     use super::*;
 
-    fn description() -> ApiSpec {
+    fn spec() -> ApiSpec {
         ApiSpec {
+            validators: Arc::default(),
             document: json!({
                 "paths": {"/v1/things/{thing}": {"get": {"responses": {
                     "200": {"description": "", "content": {"application/json": {"schema": {"$ref": "#/s/Thing"}}}},
@@ -188,18 +185,23 @@ mod tests {
                     "at": {"type": ["string", "null"], "format": "date-time"},
                     "parts": {"type": "array", "items": {"oneOf": [{"type": "null"}, {"$ref": "#/s/Part"}]}},
                     "prices": {"type": "object", "additionalProperties": {"type": "integer"}},
+                    "flat": {"allOf": [
+                        {"type": "object", "properties": {"a": {"type": "string", "format": "uuid"}}},
+                        {"type": "object", "properties": {"b": {"type": "boolean"}}},
+                    ]},
                 }}, "Part": {"type": "string", "enum": ["a", "b"]}},
             }),
         }
     }
 
     fn get(status: u16, media_type: &str, body: &Value) -> Result<(), String> {
-        description().check(&Answered { method: "GET", path: "/v1/things/7", status, media_type, body })
+        spec().check(&Answered { method: "GET", path: "/v1/things/7", status, media_type, body })
     }
 
     #[test]
     fn an_answer_as_it_was_announced_is_fine() {
-        let body = json!({"at": "2026-03-01T11:00:00Z", "parts": ["a", null], "prices": {"x": 3}});
+        let body = json!({"at": "2026-03-01T11:00:00Z", "parts": ["a", null], "prices": {"x": 3},
+            "flat": {"a": uuid::Uuid::nil(), "b": true}});
         assert_eq!(get(200, "application/json", &body), Ok(()));
         assert_eq!(get(304, "", &Value::Null), Ok(()));
         let problem = json!({"type": "urn:usher:problem:not-found"});
@@ -208,19 +210,20 @@ mod tests {
 
     #[test]
     fn whatever_was_not_announced_is_told_with_its_place() {
-        for (body, fault) in [
-            (json!({"at": null}), "body: `parts` is missing"),
-            (json!({"at": null, "parts": [], "more": 1}), "body: `more` is not announced"),
-            (json!({"at": "yesterday", "parts": []}), "body.at: \"yesterday\" is no \"date-time\""),
-            (json!({"at": null, "parts": ["c"]}), "body.parts[0]: \"c\" fits none"),
-            (
-                json!({"at": null, "parts": [], "prices": {"x": "3"}}),
-                "body.prices.x: \"3\" is no \"integer\"",
-            ),
-            (json!([]), "body: [] is no \"object\""),
+        for (body, place, culprit) in [
+            (json!({"at": null}), "body:", "parts"),
+            (json!({"at": null, "parts": [], "more": 1}), "body:", "more"),
+            (json!({"at": "yesterday", "parts": []}), "body/at:", "date-time"),
+            (json!({"at": null, "parts": ["c"]}), "body/parts/0:", "\"c\""),
+            (json!({"at": null, "parts": [], "prices": {"x": "3"}}), "body/prices/x:", "integer"),
+            (json!({"at": null, "parts": [], "prices": {"x": 3.0}}), "body/prices/x:", "float"),
+            (json!({"at": null, "parts": [], "flat": {"more": 1}}), "body/flat:", "more"),
+            (json!({"at": null, "parts": [], "flat": {"a": "7"}}), "body/flat/a:", "uuid"),
+            (json!([]), "body:", "object"),
         ] {
-            let told = get(200, "application/json", &body).unwrap_err();
-            assert!(told.starts_with(fault), "{told}");
+            let error = get(200, "application/json", &body).unwrap_err();
+            let (reason, _) = error.split_once(": Answered").unwrap();
+            assert!(reason.starts_with(place) && reason.contains(culprit), "{error}");
         }
         assert!(get(200, "", &Value::Null).unwrap_err().starts_with("the announced body is missing"));
         assert!(get(200, "text/plain", &Value::Null).unwrap_err().starts_with("the media type"));
