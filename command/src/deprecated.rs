@@ -26,3 +26,6 @@ impl crate::draw_keys::DrawKeys {
         self.rotate(keys)
     }
 }
+
+#[deprecated(note = "renamed to `StoredKey`")]
+pub type Kept = crate::claims::StoredKey;

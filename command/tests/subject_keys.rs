@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use sqlx::postgres::PgPool;
-use usher_command::claims::{Kept, KeyFiles, PostgresKeys, SubjectKey, SubjectKeyStore};
+use usher_command::claims::{KeyFiles, PostgresKeys, StoredKey, SubjectKey, SubjectKeyStore};
 use usher_events::ids::OpeningId;
 use uuid::Uuid;
 
@@ -17,13 +17,13 @@ fn opening(name: &str) -> OpeningId {
 
 async fn key(store: &dyn SubjectKeyStore, opening: &OpeningId) -> [u8; 32] {
     match store.key(opening).await.unwrap() {
-        Kept::Key(key) => *key.bytes(),
-        Kept::Destroyed => panic!("the key of {opening} was destroyed"),
+        StoredKey::Key(key) => *key.bytes(),
+        StoredKey::Destroyed => panic!("the key of {opening} was destroyed"),
     }
 }
 
 async fn is_destroyed(store: &dyn SubjectKeyStore, opening: &OpeningId) -> bool {
-    matches!(store.key(opening).await.unwrap(), Kept::Destroyed)
+    matches!(store.key(opening).await.unwrap(), StoredKey::Destroyed)
 }
 
 async fn keeps_the_contract(reopen: Reopen) {
@@ -46,10 +46,10 @@ async fn each_opening_has_a_key_of_its_own_that_stays(reopen: &Reopen) {
 async fn keys_move_to_another_store_and_destroyed_ones_stay_destroyed(reopen: &Reopen) {
     let (kept, gone, store) = (opening("kept"), opening("gone"), reopen());
     let moved = SubjectKey::new([7; 32]);
-    store.keep(&kept, &Kept::Key(moved.clone())).await.unwrap();
-    store.keep(&gone, &Kept::Key(moved.clone())).await.unwrap();
-    store.keep(&gone, &Kept::Destroyed).await.unwrap();
-    store.keep(&gone, &Kept::Key(moved)).await.unwrap();
+    store.keep(&kept, &StoredKey::Key(moved.clone())).await.unwrap();
+    store.keep(&gone, &StoredKey::Key(moved.clone())).await.unwrap();
+    store.keep(&gone, &StoredKey::Destroyed).await.unwrap();
+    store.keep(&gone, &StoredKey::Key(moved)).await.unwrap();
     assert_eq!(key(&*reopen(), &kept).await, [7; 32]);
     assert!(is_destroyed(&*reopen(), &gone).await);
     let destroyed = store.destroyed().await.unwrap();

@@ -6,6 +6,7 @@
 
 pub mod about;
 mod booking;
+mod deprecated;
 mod keys;
 mod opening;
 mod tenure_records;

@@ -18,10 +18,12 @@ use crate::ids::{PlanName, SeatId, ShowingId};
 use crate::text;
 use crate::time::{Timestamp, rfc3339};
 
+#[allow(deprecated)]
+pub use crate::deprecated::Place;
 pub use areas::{Area, AreaText, Circle, Ellipse, Polygon};
 pub use check::PlanError;
 pub use front::Front;
-pub use names::{Names, Place};
+pub use names::{Names, SeatLabel};
 
 /// The most seats one plan may have.
 pub const MAX_SEATS: usize = 100_000;

@@ -5,7 +5,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use usher_events::ids::ActedBy;
 use usher_events::time::Timestamp;
 use usher_log::record::StoredRecord;
-use usher_trace::{Place, Step};
+use usher_trace::{Stage, Step};
 
 /// What is older is read again, by a view that is rebuilt: that is no news.
 const NEWS: Duration = Duration::from_secs(60);
@@ -21,13 +21,13 @@ pub(crate) fn tell(records: &[StoredRecord], view: &'static str) {
     for StoredRecord { record, appended_at, .. } in records {
         let command = record.headers.command_id;
         // What a command led to stands together: it is told once.
-        if last == Some(command) || !usher_trace::follows(command) || *appended_at < since {
+        if last == Some(command) || !usher_trace::is_traced(command) || *appended_at < since {
             continue;
         }
         last = Some(command);
         if ActedBy::read(&record.headers.actor).kind != "timer" {
             let appended_at = UNIX_EPOCH + Duration::from_millis(appended_at.0.unsigned_abs());
-            Step::begun(command, Place::View(view), appended_at).end("done", false);
+            Step::begun(command, Stage::View(view), appended_at).end("done", false);
         }
     }
 }

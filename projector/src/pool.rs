@@ -11,7 +11,7 @@ use sqlx::postgres::{PgConnectOptions, PgConnection, PgPoolOptions};
 use sqlx::{Connection, Error, Postgres, Row};
 use tokio::time::timeout;
 use usher_reach::database::{Database, options};
-use usher_reach::renewed::Renewed;
+use usher_reach::rotation::Rotating;
 
 /// How long one statement may take, a little more than the server allows.
 const ANSWER_WITHIN: Duration = Duration::from_secs(35);
@@ -33,7 +33,7 @@ const LIMITS: &str = "SET statement_timeout = '30s'; SET idle_in_transaction_ses
 /// At most `connections` to the database that is reached as `server` says;
 /// connects when it is needed. A connection that does not answer is closed, and
 /// another takes its place.
-pub fn database(server: Renewed<PgConnectOptions>, connections: u32) -> Database {
+pub fn database(server: Rotating<PgConnectOptions>, connections: u32) -> Database {
     let pool = PgPoolOptions::new()
         .max_connections(connections)
         .acquire_timeout(Duration::from_secs(5))
@@ -49,7 +49,7 @@ pub fn database(server: Renewed<PgConnectOptions>, connections: u32) -> Database
 
 /// The same for an address with everything in it.
 pub fn pool(url: &str, connections: u32) -> Result<Database, Error> {
-    Ok(database(Renewed::from(options(url, "", "")?), connections))
+    Ok(database(Rotating::from(options(url, "", "")?), connections))
 }
 
 /// Whether a pooler on the way gives several connections one session of the

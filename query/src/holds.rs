@@ -8,7 +8,7 @@ use axum::response::Response;
 use serde::de::{Error, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, SeatId, ShowingId};
-use usher_events::plan::Place;
+use usher_events::plan::SeatLabel;
 use usher_events::reference::{BookingReference, InvalidReference};
 use usher_events::states::{BookingState, HoldState};
 use usher_events::time::{Timestamp, rfc3339};
@@ -41,7 +41,7 @@ struct HoldDocument {
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
     /// Each seat's label and price.
-    places: Vec<Place>,
+    places: Vec<SeatLabel>,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: Timestamp,
@@ -111,7 +111,7 @@ struct BookingDocument {
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
     /// Each seat's label and price.
-    places: Vec<Place>,
+    places: Vec<SeatLabel>,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
     /// Human-readable booking reference, with a check letter; unique within the opening.

@@ -5,7 +5,7 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId, Ticket};
-use usher_events::plan::{Place, SeatKind};
+use usher_events::plan::{SeatKind, SeatLabel};
 use usher_events::states::SeatState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::as_of::AsOf;
@@ -63,7 +63,7 @@ impl From<SeatStep> for SeatStepDocument {
 struct StaffSeatDocument {
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
-    place: Place,
+    place: SeatLabel,
     /// free, held, booked or blocked.
     #[schema(value_type = String, example = "blocked")]
     state: SeatState,

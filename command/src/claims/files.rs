@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use usher_events::ids::OpeningId;
 
-use super::subject_keys::{Kept, StoreFault, SubjectKey, SubjectKeyStore};
+use super::subject_keys::{StoreFault, StoredKey, SubjectKey, SubjectKeyStore};
 
 /// A file `<opening>.key` for each key, and `<opening>.destroyed` for each
 /// that was.
@@ -38,7 +38,7 @@ impl KeyFiles {
 
 #[async_trait]
 impl SubjectKeyStore for KeyFiles {
-    async fn key(&self, opening: &OpeningId) -> Result<Kept, StoreFault> {
+    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, StoreFault> {
         let opening = opening.clone();
         self.run(move |dir| {
             match read(dir, &opening) {
@@ -52,7 +52,7 @@ impl SubjectKeyStore for KeyFiles {
         .await
     }
 
-    async fn find(&self, opening: &OpeningId) -> Result<Option<Kept>, StoreFault> {
+    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, StoreFault> {
         let opening = opening.clone();
         self.run(move |dir| match read(dir, &opening) {
             Err(fault) if fault.kind() == ErrorKind::NotFound => Ok(None),
@@ -74,11 +74,11 @@ impl SubjectKeyStore for KeyFiles {
         self.run(|dir| named(dir, ".destroyed")).await
     }
 
-    async fn keep(&self, opening: &OpeningId, kept: &Kept) -> Result<(), StoreFault> {
+    async fn keep(&self, opening: &OpeningId, kept: &StoredKey) -> Result<(), StoreFault> {
         let (opening, kept) = (opening.clone(), kept.clone());
         self.run(move |dir| match kept {
-            Kept::Key(key) => make(dir, &opening, &key),
-            Kept::Destroyed => {
+            StoredKey::Key(key) => make(dir, &opening, &key),
+            StoredKey::Destroyed => {
                 destroy(dir, &opening)?;
                 mark(dir, &opening)
             }
@@ -106,13 +106,13 @@ fn mark_of(dir: &Path, opening: &OpeningId) -> PathBuf {
     dir.join(format!("{opening}.destroyed"))
 }
 
-fn read(dir: &Path, opening: &OpeningId) -> io::Result<Kept> {
+fn read(dir: &Path, opening: &OpeningId) -> io::Result<StoredKey> {
     if mark_of(dir, opening).exists() {
-        return Ok(Kept::Destroyed);
+        return Ok(StoredKey::Destroyed);
     }
     let text = fs::read_to_string(key_file(dir, opening))?;
     match usher_http::auth::secret(text.trim()) {
-        Some(bytes) => Ok(Kept::Key(SubjectKey::new(bytes))),
+        Some(bytes) => Ok(StoredKey::Key(SubjectKey::new(bytes))),
         None => Err(io::Error::new(ErrorKind::InvalidData, format!("{opening}.key is no key"))),
     }
 }

@@ -413,7 +413,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_key_that_was_withdrawn_is_forgotten_though_nobody_asks() {
+    async fn a_key_that_was_revoked_is_forgotten_though_nobody_asks() {
         let dir = tempfile::tempdir().unwrap();
         let file = dir.path().join("jwks.json");
         std::fs::write(&file, set(&[ed25519("a")])).unwrap();

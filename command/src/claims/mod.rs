@@ -17,12 +17,14 @@ use std::sync::Arc;
 use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 
+#[allow(deprecated)]
+pub use crate::deprecated::Kept;
 pub use expiry::{destroy_due, destroy_when_over};
 pub use files::KeyFiles;
 pub use key_set::KeySetError;
 #[cfg(feature = "servers")]
 pub use postgres::PostgresKeys;
-pub use subject_keys::{Kept, NoSubject, StoreFault, SubjectKey, SubjectKeyStore};
+pub use subject_keys::{NoSubject, StoreFault, StoredKey, SubjectKey, SubjectKeyStore};
 pub use verify::{ClaimRefused, IssuerConfig, Person};
 
 use subject_keys::SubjectKeys;

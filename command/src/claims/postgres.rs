@@ -4,7 +4,7 @@ use async_trait::async_trait;
 use usher_events::ids::OpeningId;
 use usher_reach::database::Database;
 
-use super::subject_keys::{Kept, StoreFault, SubjectKey, SubjectKeyStore};
+use super::subject_keys::{StoreFault, StoredKey, SubjectKey, SubjectKeyStore};
 
 /// The table `usher_subjects.keys`, made by `usher migrate`.
 #[derive(Debug, Clone)]
@@ -32,22 +32,22 @@ fn fault(error: impl std::fmt::Display) -> StoreFault {
 
 #[async_trait]
 impl SubjectKeyStore for PostgresKeys {
-    async fn key(&self, opening: &OpeningId) -> Result<Kept, StoreFault> {
+    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, StoreFault> {
         // An existing row wins.
-        self.keep(opening, &Kept::Key(SubjectKey::random())).await?;
+        self.keep(opening, &StoredKey::Key(SubjectKey::random())).await?;
         self.find(opening).await?.ok_or_else(|| fault("the key was deleted while it was being created"))
     }
 
-    async fn find(&self, opening: &OpeningId) -> Result<Option<Kept>, StoreFault> {
+    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, StoreFault> {
         let read = sqlx::query_scalar::<_, Option<Vec<u8>>>(
             "SELECT key FROM usher_subjects.keys WHERE opening = $1",
         );
         let Some(found) = read.bind(opening.as_str()).fetch_optional(&self.pool).await.map_err(fault)? else {
             return Ok(None);
         };
-        let Some(bytes) = found else { return Ok(Some(Kept::Destroyed)) };
+        let Some(bytes) = found else { return Ok(Some(StoredKey::Destroyed)) };
         let bytes = bytes.try_into().map_err(|_| fault("a key of another length"))?;
-        Ok(Some(Kept::Key(SubjectKey::new(bytes))))
+        Ok(Some(StoredKey::Key(SubjectKey::new(bytes))))
     }
 
     async fn destroy(&self, opening: &OpeningId) -> Result<bool, StoreFault> {
@@ -77,10 +77,10 @@ impl SubjectKeyStore for PostgresKeys {
         self.named("SELECT opening FROM usher_subjects.keys WHERE key IS NULL ORDER BY opening").await
     }
 
-    async fn keep(&self, opening: &OpeningId, kept: &Kept) -> Result<(), StoreFault> {
+    async fn keep(&self, opening: &OpeningId, kept: &StoredKey) -> Result<(), StoreFault> {
         let key = match kept {
-            Kept::Key(key) => Some(&key.bytes()[..]),
-            Kept::Destroyed => None,
+            StoredKey::Key(key) => Some(&key.bytes()[..]),
+            StoredKey::Destroyed => None,
         };
         let keep = sqlx::query(
             "INSERT INTO usher_subjects.keys (opening, key, destroyed_at)

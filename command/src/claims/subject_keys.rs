@@ -63,7 +63,7 @@ impl SubjectKey {
 
 /// What a store knows of an opening's key.
 #[derive(Debug, Clone)]
-pub enum Kept {
+pub enum StoredKey {
     /// It is there.
     Key(SubjectKey),
     /// It was destroyed, for good.
@@ -80,10 +80,10 @@ pub struct StoreFault(pub String);
 pub trait SubjectKeyStore: fmt::Debug + Send + Sync {
     /// The key of `opening`, made now if there never was one. Whoever asks at
     /// the same time gets the same key.
-    async fn key(&self, opening: &OpeningId) -> Result<Kept, StoreFault>;
+    async fn key(&self, opening: &OpeningId) -> Result<StoredKey, StoreFault>;
 
     /// The key of `opening`, without creating one.
-    async fn find(&self, opening: &OpeningId) -> Result<Option<Kept>, StoreFault> {
+    async fn find(&self, opening: &OpeningId) -> Result<Option<StoredKey>, StoreFault> {
         let exists = self.openings().await?.contains(opening) || self.destroyed().await?.contains(opening);
         if exists { self.key(opening).await.map(Some) } else { Ok(None) }
     }
@@ -99,7 +99,7 @@ pub trait SubjectKeyStore: fmt::Debug + Send + Sync {
 
     /// Keeps what another store has of `opening`. A key that was destroyed here
     /// stays so.
-    async fn keep(&self, opening: &OpeningId, kept: &Kept) -> Result<(), StoreFault>;
+    async fn keep(&self, opening: &OpeningId, kept: &StoredKey) -> Result<(), StoreFault>;
 }
 
 /// Why a person has no subject.
@@ -120,7 +120,7 @@ pub enum NoSubject {
 #[derive(Debug)]
 pub(super) struct SubjectKeys {
     store: Arc<dyn SubjectKeyStore>,
-    read: RwLock<HashMap<OpeningId, (Kept, Instant)>>,
+    read: RwLock<HashMap<OpeningId, (StoredKey, Instant)>>,
     /// When a missing key was last logged, so that a crowd does not flood the log.
     reported: Mutex<Option<Instant>>,
 }
@@ -133,8 +133,8 @@ impl SubjectKeys {
     /// Who `person` is in `opening`, if its key is in memory.
     pub(super) fn known_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
         match self.recent(opening, FRESH_FOR)? {
-            Kept::Key(key) => key.subject(person),
-            Kept::Destroyed => None,
+            StoredKey::Key(key) => key.subject(person),
+            StoredKey::Destroyed => None,
         }
     }
 
@@ -151,10 +151,10 @@ impl SubjectKeys {
             None => self.ask(opening, is_unused).await?,
         };
         match kept {
-            Kept::Key(key) => {
+            StoredKey::Key(key) => {
                 key.subject(person).ok_or_else(|| StoreFault("a key of no length".to_owned()).into())
             }
-            Kept::Destroyed => Err(NoSubject::Destroyed),
+            StoredKey::Destroyed => Err(NoSubject::Destroyed),
         }
     }
 
@@ -162,7 +162,7 @@ impl SubjectKeys {
         &self,
         opening: &OpeningId,
         is_unused: impl Future<Output = Result<bool, StoreFault>>,
-    ) -> Result<Kept, NoSubject> {
+    ) -> Result<StoredKey, NoSubject> {
         let loading = async {
             if let Some(kept) = self.store.find(opening).await? {
                 return Ok(Some(kept));
@@ -197,12 +197,12 @@ impl SubjectKeys {
         }
     }
 
-    fn recent(&self, opening: &OpeningId, within: Duration) -> Option<Kept> {
+    fn recent(&self, opening: &OpeningId, within: Duration) -> Option<StoredKey> {
         let read = self.read.read().unwrap_or_else(PoisonError::into_inner);
         read.get(opening).filter(|(_, at)| at.elapsed() < within).map(|(kept, _)| kept.clone())
     }
 
-    fn note(&self, opening: &OpeningId, kept: Kept) {
+    fn note(&self, opening: &OpeningId, kept: StoredKey) {
         let mut read = self.read.write().unwrap_or_else(PoisonError::into_inner);
         if read.len() >= MANY {
             read.retain(|_, (_, at)| at.elapsed() < FRESH_FOR);

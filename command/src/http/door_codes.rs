@@ -6,7 +6,7 @@ use axum::response::Response;
 use qrcode::{Color, EcLevel, QrCode};
 use serde::{Deserialize, Serialize};
 use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId};
-use usher_events::plan::Place;
+use usher_events::plan::SeatLabel;
 use usher_events::states::BookingState;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Json, Path};
@@ -100,7 +100,7 @@ async fn code(
     };
     not_cancelled(*booked)?;
     let reference = reference.clone().unwrap_or_else(|| booking.0.to_string());
-    let seats = places.places().iter().map(Place::text).collect();
+    let seats = places.places().iter().map(SeatLabel::text).collect();
     let code = keys.sign_booking(&DoorCode { opening, showing: showing.clone(), reference, seats })?;
     let (qr, qr_size) = drawn(&code)?;
     private(&CodeAnswer { code, qr, qr_size, as_of: AsOf::one(partition, *position) })

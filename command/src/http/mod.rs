@@ -46,7 +46,7 @@ pub use rate_limit::JoinRateLimits;
 use forward::Forwarding;
 use relay::Relay;
 use usher_opening::{Command, Request};
-use usher_trace::{Place, Step};
+use usher_trace::{Stage, Step};
 
 use crate::claims::Claims;
 use crate::draw_keys::DrawKeys;
@@ -105,7 +105,7 @@ impl CommandState {
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {
             self.writers.sign_of_life(opening, ticket);
         }
-        let step = Step::begin(id, Place::Request(command.name()));
+        let step = Step::begin(id, Stage::Request(command.name()));
         let request = Request { id, digest, actor, now: Timestamp::default(), command };
         let deciding = self.writers.decide(opening.clone(), request);
         Ok(async move {

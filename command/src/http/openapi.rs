@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use usher_events::ids::REASON_CHARS;
-use usher_events::plan::Place;
+use usher_events::plan::SeatLabel;
 use usher_http::openapi::{self, Common};
 use utoipa::ToSchema;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
@@ -200,7 +200,7 @@ pub(super) struct HoldAnswer {
         "seat": "G7", "zone": "Balcony", "row": "G", "number": "7", "category": "Prime",
         "price": {"amount": 19_000, "currency": "KRW"}
     }]))]
-    places: Vec<Place>,
+    places: Vec<SeatLabel>,
     #[schema(format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: String,
     /// The visitor's remaining extensions, across all holds; null for the house, which has no limit.
@@ -232,7 +232,7 @@ pub(super) struct BookingAnswer {
         "seat": "G7", "zone": "Balcony", "row": "G", "number": "7", "category": "Prime",
         "price": {"amount": 19_000, "currency": "KRW"}
     }]))]
-    places: Vec<Place>,
+    places: Vec<SeatLabel>,
     #[schema(example = "payment-4711")]
     payment_reference: String,
     /// Human-readable booking reference, with a check letter; unique within the opening.
@@ -257,7 +257,7 @@ pub(super) struct GuestsAnswer {
     seats: Vec<String>,
     /// Seat labels.
     #[schema(example = json!([{"seat": "G7", "zone": "", "row": "G", "number": "7", "category": "", "price": null}]))]
-    places: Vec<Place>,
+    places: Vec<SeatLabel>,
     /// Every check-in of this booking.
     #[schema(example = json!([{"at": "2026-03-02T09:41:00Z", "door": "North"}]))]
     check_ins: Vec<CheckInAnswer>,

@@ -11,7 +11,7 @@ use usher_log::Partition as PartitionId;
 use usher_log::partition::partition_of;
 use usher_log::record::Offset;
 use usher_opening::{Command, Refusal, Request, Resource};
-use usher_trace::{Place, Step};
+use usher_trace::{Stage, Step};
 
 use super::config::WriterConfig;
 use super::inbox::Sender;
@@ -85,7 +85,7 @@ pub(super) struct ReplyTo {
 impl ReplyTo {
     /// The writer's thread has taken the command.
     pub(super) fn taken(&mut self, command: CommandId) {
-        self.step = Step::begin(command, Place::Writer);
+        self.step = Step::begin(command, Stage::Writer);
     }
 
     /// Answers; a caller who is gone misses nothing that the log does not hold.

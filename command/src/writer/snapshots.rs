@@ -15,7 +15,7 @@ use tracing::{debug, info, warn};
 use usher_events::ids::{Hash, OpeningId};
 use usher_log::Partition as PartitionId;
 use usher_log::record::Offset;
-use usher_shelf::{Fault, Place, Shelf, Shelved, snapshot};
+use usher_shelf::{Extent, Fault, Shelf, Shelved, snapshot};
 
 use super::evicted::Evicted;
 use super::halls::Halls;
@@ -39,8 +39,8 @@ pub struct Snapshots {
 #[derive(Serialize, Deserialize)]
 struct Index {
     state: PartitionState,
-    openings: Vec<(OpeningId, Evicted<Place>)>,
-    halls: Vec<(Hash, Place)>,
+    openings: Vec<(OpeningId, Evicted<Extent>)>,
+    halls: Vec<(Hash, Extent)>,
 }
 
 impl Snapshots {
@@ -166,7 +166,7 @@ fn write(file: &Path, mut state: PartitionState) -> Result<(), Fault> {
         for (plan, hall) in shelved.shelved() {
             halls.know([(*plan, shelf.copy(hall)?)]);
         }
-        let placed = |shelved: Shelved| Ok(shelved.place());
+        let placed = |shelved: Shelved| Ok(shelved.extent());
         let here = openings.into_iter().map(|(opening, mut chained)| {
             Ok((opening, Evicted::of(&mut chained, &mut halls, shelf)?.at(placed)?))
         });
@@ -174,7 +174,7 @@ fn write(file: &Path, mut state: PartitionState) -> Result<(), Fault> {
         for (opening, evicted) in evicted {
             openings.push((opening, evicted.at(|shelved| placed(shelf.copy(&shelved)?))?));
         }
-        let halls = halls.shelved().map(|(plan, hall)| (*plan, hall.place())).collect();
+        let halls = halls.shelved().map(|(plan, hall)| (*plan, hall.extent())).collect();
         Ok(Index { state, openings, halls })
     })
 }

@@ -9,8 +9,8 @@ mod file;
 mod frame;
 mod frames;
 mod index;
+mod preallocation;
 mod recent;
-mod room;
 mod storage;
 mod window;
 

@@ -36,9 +36,9 @@ use rdkafka::consumer::BaseConsumer;
 use secrecy::SecretString;
 
 use self::contact::Contact;
-use self::producer::Lane;
+use self::producer::PartitionProducer;
 use self::reader::Readers;
-use self::security::Kept;
+use self::security::CachedClient;
 use self::watermarks::Watermarks;
 use super::{AppendError, Log, LogReader, Partition, ReadError, Report, ReportSink};
 use crate::record::{MAX_RECORD_BYTES, Offset, Record};
@@ -172,9 +172,9 @@ pub struct KafkaLog {
     contact: Contact,
     /// The partition `p` belongs to the lane `p % lanes`, also after it was
     /// taken over anew: its older records go out before the new takeover.
-    lanes: Vec<Mutex<Option<Arc<Lane>>>>,
+    producers: Vec<Mutex<Option<Arc<PartitionProducer>>>>,
     readers: Arc<Readers>,
-    metadata: Arc<Kept<BaseConsumer<Contact>>>,
+    metadata: Arc<CachedClient<BaseConsumer<Contact>>>,
     watermarks: Arc<Watermarks>,
 }
 
@@ -190,12 +190,12 @@ impl KafkaLog {
     pub fn new(config: KafkaConfig) -> Result<Self, ConfigFault> {
         config.check(&producer::config(&config))?;
         config.check(&reader::config(&config))?;
-        let lanes = (0..config.producer_count()).map(|_| Mutex::new(None)).collect();
+        let producers = (0..config.producer_count()).map(|_| Mutex::new(None)).collect();
         let contact = Contact::new(&config.security);
         let (config, metadata) = (Arc::new(config), Arc::default());
         let readers = Readers::new(Arc::clone(&config), contact.clone());
         let watermarks = Watermarks::new(Arc::clone(&config), contact.clone(), Arc::clone(&metadata));
-        Ok(Self { config, contact, lanes, readers, metadata, watermarks })
+        Ok(Self { config, contact, producers, readers, metadata, watermarks })
     }
 
     /// A client for checking the topic that shares this log's metadata connections.
@@ -205,33 +205,33 @@ impl KafkaLog {
 
     /// The lane of `partition`, for so many records; a new one in place of one
     /// that is over.
-    fn lane(&self, partition: Partition, records: usize) -> Result<Arc<Lane>, AppendError> {
+    fn producer(&self, partition: Partition, records: usize) -> Result<Arc<PartitionProducer>, AppendError> {
         if partition >= self.config.partitions {
             return Err(AppendError::Terminal(format!("there is no partition {partition}")));
         }
-        let slot = &self.lanes[partition as usize % self.lanes.len()];
+        let slot = &self.producers[partition as usize % self.producers.len()];
         let mut slot = slot.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(lane) = slot.as_ref()
-            && !lane.is_over(self.config.security.certificates())
+        if let Some(producer) = slot.as_ref()
+            && !producer.is_over(self.config.security.certificates())
         {
-            lane.expect(records);
-            return Ok(Arc::clone(lane));
+            producer.expect(records);
+            return Ok(Arc::clone(producer));
         }
-        let lane = Lane::start(&self.config, self.contact.clone());
-        let lane = Arc::new(lane.map_err(|fault| AppendError::Retryable(fault.to_string()))?);
-        lane.expect(records);
-        if let Some(old) = slot.replace(Arc::clone(&lane)) {
+        let producer = PartitionProducer::start(&self.config, self.contact.clone());
+        let producer = Arc::new(producer.map_err(|fault| AppendError::Retryable(fault.to_string()))?);
+        producer.expect(records);
+        if let Some(old) = slot.replace(Arc::clone(&producer)) {
             contact::drop_elsewhere(old);
         }
-        Ok(lane)
+        Ok(producer)
     }
 }
 
 #[async_trait]
 impl Log for KafkaLog {
     fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
-        match self.lane(partition, records.len()) {
-            Ok(lane) => lane.send(partition, &records, reports),
+        match self.producer(partition, records.len()) {
+            Ok(producer) => producer.send(partition, &records, reports),
             Err(error) => reports(refuse(partition, &records, &error)),
         }
     }

@@ -77,12 +77,12 @@ impl Faults {
 }
 
 /// Records of one node and partition on their way, in order.
-type Lane = VecDeque<Record>;
+type InFlight = VecDeque<Record>;
 
 #[derive(Debug, Default)]
 struct State {
     partitions: Vec<Vec<StoredRecord>>,
-    lanes: HashMap<(Node, Partition), Lane>,
+    queues: HashMap<(Node, Partition), InFlight>,
     /// Reported already, and yet to land.
     ghosts: Vec<(Partition, Record)>,
     now: Timestamp,
@@ -114,13 +114,13 @@ impl SimulatedLog {
 
     /// Puts `records` on their way, after all earlier ones of this node.
     pub fn submit(&self, node: Node, partition: Partition, records: Vec<Record>) {
-        self.lock().lanes.entry((node, partition)).or_default().extend(records);
+        self.lock().queues.entry((node, partition)).or_default().extend(records);
     }
 
     /// How many records are on their way.
     pub fn in_flight(&self) -> usize {
         let state = self.lock();
-        state.lanes.values().map(VecDeque::len).sum::<usize>() + state.ghosts.len()
+        state.queues.values().map(VecDeque::len).sum::<usize>() + state.ghosts.len()
     }
 
     /// Lets something happen to one record, or to one that was given up; the
@@ -133,18 +133,18 @@ impl SimulatedLog {
             self.land(&mut state, partition, record);
             return None;
         }
-        let mut lanes: Vec<(Node, Partition)> =
-            state.lanes.iter().filter(|(_, lane)| !lane.is_empty()).map(|(key, _)| *key).collect();
-        lanes.sort_unstable();
-        if lanes.is_empty() {
+        let mut queues: Vec<(Node, Partition)> =
+            state.queues.iter().filter(|(_, queue)| !queue.is_empty()).map(|(key, _)| *key).collect();
+        queues.sort_unstable();
+        if queues.is_empty() {
             return None;
         }
-        let (node, partition) = lanes[random.random_range(0..lanes.len())];
-        let lane = state.lanes.get_mut(&(node, partition))?;
-        if lane.len() > 1 && random.random_bool(faults.overtaken) {
-            lane.swap(0, 1);
+        let (node, partition) = queues[random.random_range(0..queues.len())];
+        let queue = state.queues.get_mut(&(node, partition))?;
+        if queue.len() > 1 && random.random_bool(faults.overtaken) {
+            queue.swap(0, 1);
         }
-        let record = lane.pop_front()?;
+        let record = queue.pop_front()?;
         let stamp = record.stamp();
         let outcome = self.fate(&mut state, partition, record, faults, random);
         Some((node, Report { partition, tenure: stamp.tenure, n: stamp.n, outcome }))
@@ -194,13 +194,13 @@ impl SimulatedLog {
     /// A node is gone: of what it had on its way, a part may still land.
     pub fn crash(&self, node: Node, random: &mut StdRng) {
         let mut state = self.lock();
-        let mut lanes: Vec<(Node, Partition)> =
-            state.lanes.keys().copied().filter(|(of, _)| *of == node).collect();
-        lanes.sort_unstable();
-        for key in lanes {
-            let Some(lane) = state.lanes.remove(&key) else { continue };
-            let prefix = random.random_range(0..=lane.len());
-            state.ghosts.extend(lane.into_iter().take(prefix).map(|record| (key.1, record)));
+        let mut queues: Vec<(Node, Partition)> =
+            state.queues.keys().copied().filter(|(of, _)| *of == node).collect();
+        queues.sort_unstable();
+        for key in queues {
+            let Some(queue) = state.queues.remove(&key) else { continue };
+            let prefix = random.random_range(0..=queue.len());
+            state.ghosts.extend(queue.into_iter().take(prefix).map(|record| (key.1, record)));
         }
     }
 
@@ -262,7 +262,7 @@ impl Log for SimulatedNode {
         let mut state = self.log.lock();
         state.now = Timestamp::now();
         // What the simulator left on its way goes first.
-        let earlier = state.lanes.remove(&(self.node, partition)).unwrap_or_default();
+        let earlier = state.queues.remove(&(self.node, partition)).unwrap_or_default();
         let mut landed = Vec::with_capacity(earlier.len() + records.len());
         for record in earlier.into_iter().chain(records) {
             let stamp = record.stamp();

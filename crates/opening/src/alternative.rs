@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use serde::{Serialize, Serializer};
 use usher_events::ids::SeatId;
-use usher_events::plan::Place;
+use usher_events::plan::SeatLabel;
 
 use super::choosing::{FreeSeats, PlaceRules, Vacancy};
 use super::seats::Hall;
@@ -51,7 +51,7 @@ impl Alternative {
     }
 
     /// What people call `refused` seats, and these if somebody has looked for them.
-    pub fn places<'a>(&'a self, refused: impl IntoIterator<Item = &'a SeatId>) -> Vec<Place> {
+    pub fn places<'a>(&'a self, refused: impl IntoIterator<Item = &'a SeatId>) -> Vec<SeatLabel> {
         let Some(Search { hall, .. }) = self.search().map(Arc::as_ref) else { return Vec::new() };
         let found = if let Self::Sought(_, Some(found)) = self { found.as_slice() } else { &[] };
         hall.places(refused.into_iter().chain(found).filter_map(|seat| hall.find(seat)))

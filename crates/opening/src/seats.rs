@@ -8,7 +8,7 @@ use hashbrown::HashMap;
 use serde::{Deserialize, Serialize, Serializer};
 use usher_events::event::SeatsUnblocked;
 use usher_events::ids::{Hash, PlanName, SeatId, ShowingId};
-use usher_events::plan::{Names, OpensAt, Place, Plan, Showing};
+use usher_events::plan::{Names, OpensAt, Plan, SeatLabel, Showing};
 use usher_events::states::OpeningState;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
@@ -73,7 +73,7 @@ impl Hall {
     }
 
     /// What people call some of its seats.
-    pub(super) fn places(&self, seats: impl IntoIterator<Item = u32>) -> Vec<Place> {
+    pub(super) fn places(&self, seats: impl IntoIterator<Item = u32>) -> Vec<SeatLabel> {
         seats.into_iter().filter_map(|seat| self.names.place(seat as usize, self.seat(seat))).collect()
     }
 }
@@ -88,7 +88,7 @@ pub struct NamedSeats {
 
 impl NamedSeats {
     /// Each of them.
-    pub fn places(&self) -> Vec<Place> {
+    pub fn places(&self) -> Vec<SeatLabel> {
         self.hall.as_ref().map(|hall| hall.places(self.seats.iter().copied())).unwrap_or_default()
     }
 }

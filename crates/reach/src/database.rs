@@ -13,7 +13,7 @@ use sqlx::{Acquire, Either, Error, Execute, Executor, Postgres, SqlStr, Transact
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
-use crate::renewed::Renewed;
+use crate::rotation::Rotating;
 use crate::trust;
 
 /// How Postgres says that a password or a role is wrong.
@@ -29,7 +29,7 @@ const MADE_AT_ONCE: usize = 4;
 #[derive(Debug, Clone)]
 pub struct Database {
     pool: PgPool,
-    server: Renewed<PgConnectOptions>,
+    server: Rotating<PgConnectOptions>,
     /// What new connections are made with.
     used: Arc<Mutex<Arc<PgConnectOptions>>>,
     making: Arc<Semaphore>,
@@ -37,13 +37,13 @@ pub struct Database {
 
 impl Database {
     /// Connects when it is needed.
-    pub fn new(server: Renewed<PgConnectOptions>, pool: PgPoolOptions) -> Self {
+    pub fn new(server: Rotating<PgConnectOptions>, pool: PgPoolOptions) -> Self {
         let used = server.get();
         let pool = pool.connect_lazy_with((*used).clone());
         Self::of(pool, server, used)
     }
 
-    fn of(pool: PgPool, server: Renewed<PgConnectOptions>, used: Arc<PgConnectOptions>) -> Self {
+    fn of(pool: PgPool, server: Rotating<PgConnectOptions>, used: Arc<PgConnectOptions>) -> Self {
         let making = Arc::new(Semaphore::new(MADE_AT_ONCE));
         Self { pool, server, used: Arc::new(Mutex::new(used)), making }
     }
@@ -122,7 +122,7 @@ fn is_refused(error: &Error) -> bool {
 impl From<PgPool> for Database {
     /// A pool whose password nobody replaces.
     fn from(pool: PgPool) -> Self {
-        let server = Renewed::from((*pool.connect_options()).clone());
+        let server = Rotating::from((*pool.connect_options()).clone());
         let used = server.get();
         Self::of(pool, server, used)
     }

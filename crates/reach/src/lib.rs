@@ -6,7 +6,11 @@
 pub mod aws;
 #[cfg(feature = "servers")]
 pub mod database;
+mod deprecated;
 pub mod fetch;
-pub mod renewed;
+pub mod rotation;
 pub mod token;
 pub mod trust;
+
+#[allow(deprecated)]
+pub use crate::deprecated::renewed;

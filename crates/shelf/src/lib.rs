@@ -6,6 +6,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod deprecated;
 mod shelf;
 pub mod snapshot;
 
@@ -14,7 +15,9 @@ use std::io;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-pub use shelf::{Place, Shelf, Shelved};
+#[allow(deprecated)]
+pub use crate::deprecated::Place;
+pub use shelf::{Extent, Shelf, Shelved};
 
 /// Why something cannot be put into a file or read back.
 #[derive(Debug, thiserror::Error)]

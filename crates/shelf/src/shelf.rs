@@ -28,7 +28,7 @@ pub struct Shelf {
 
 /// Where a value is in its file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Place {
+pub struct Extent {
     at: u64,
     len: u64,
     hash: [u8; 16],
@@ -36,19 +36,19 @@ pub struct Place {
 
 /// A value on a shelf. Cheap to clone; its room is given back with the last one.
 #[derive(Debug, Clone)]
-pub struct Shelved(Arc<Kept>);
+pub struct Shelved(Arc<Stored>);
 
 #[derive(Debug)]
-struct Kept {
+struct Stored {
     file: Arc<File>,
-    place: Place,
+    extent: Extent,
     passing: bool,
 }
 
-impl Drop for Kept {
+impl Drop for Stored {
     fn drop(&mut self) {
         if self.passing {
-            let (at, len) = (self.place.at, self.place.len.next_multiple_of(BLOCK));
+            let (at, len) = (self.extent.at, self.extent.len.next_multiple_of(BLOCK));
             // Where the file system cannot, the room comes back with the process's end.
             let _ = fallocate(&self.file, FallocateFlags::PUNCH_HOLE | FallocateFlags::KEEP_SIZE, at, len);
         }
@@ -87,12 +87,12 @@ impl Shelf {
         let len = bytes.len() as u64;
         let at = self.end.fetch_add(len.next_multiple_of(BLOCK), Ordering::Relaxed);
         self.file.write_all_at(bytes, at)?;
-        Ok(self.at(Place { at, len, hash: hash(bytes) }))
+        Ok(self.at(Extent { at, len, hash: hash(bytes) }))
     }
 
     /// What was put at `place`.
-    pub fn at(&self, place: Place) -> Shelved {
-        Shelved(Arc::new(Kept { file: Arc::clone(&self.file), place, passing: self.passing }))
+    pub fn at(&self, extent: Extent) -> Shelved {
+        Shelved(Arc::new(Stored { file: Arc::clone(&self.file), extent, passing: self.passing }))
     }
 
     pub(super) fn file(&self) -> &File {
@@ -111,23 +111,23 @@ impl Shelved {
     }
 
     /// Where it is.
-    pub fn place(&self) -> Place {
-        self.0.place
+    pub fn extent(&self) -> Extent {
+        self.0.extent
     }
 
     fn read(&self) -> Result<Vec<u8>, Fault> {
-        let Kept { file, place, .. } = &*self.0;
+        let Stored { file, extent, .. } = &*self.0;
         // A place that was damaged may name any length.
-        if place
+        if extent
             .at
-            .checked_add(place.len)
+            .checked_add(extent.len)
             .is_none_or(|end| file.metadata().is_ok_and(|file| file.len() < end))
         {
             return Err(Fault::Damaged);
         }
-        let mut bytes = vec![0; usize::try_from(place.len).map_err(|_| Fault::Damaged)?];
-        file.read_exact_at(&mut bytes, place.at)?;
-        if hash(&bytes) == place.hash { Ok(bytes) } else { Err(Fault::Damaged) }
+        let mut bytes = vec![0; usize::try_from(extent.len).map_err(|_| Fault::Damaged)?];
+        file.read_exact_at(&mut bytes, extent.at)?;
+        if hash(&bytes) == extent.hash { Ok(bytes) } else { Err(Fault::Damaged) }
     }
 }
 
@@ -179,9 +179,9 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         let shelf = Shelf::passing(directory.path()).unwrap();
         let shelved = shelf.put(&"a booking").unwrap();
-        shelf.file().write_all_at(b"x", shelved.place().at + 3).unwrap();
+        shelf.file().write_all_at(b"x", shelved.extent().at + 3).unwrap();
         assert!(matches!(shelved.get::<String>(), Err(Fault::Damaged)));
-        let beyond = shelf.at(Place { len: u64::MAX / 2, ..shelved.place() });
+        let beyond = shelf.at(Extent { len: u64::MAX / 2, ..shelved.extent() });
         assert!(matches!(beyond.get::<String>(), Err(Fault::Damaged)));
     }
 }

@@ -89,11 +89,11 @@ fn torn(error: io::Error) -> Fault {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Place;
+    use crate::Extent;
 
     fn written(path: &Path) {
         write(path, "seats 1", |shelf| {
-            Ok(vec![shelf.put(&"A1")?.place(), shelf.put(&vec!["B1", "B2"])?.place()])
+            Ok(vec![shelf.put(&"A1")?.extent(), shelf.put(&vec!["B1", "B2"])?.extent()])
         })
         .unwrap();
     }
@@ -103,7 +103,7 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
         written(&path);
-        let (places, shelf) = read::<Vec<Place>>(&path, "seats 1").unwrap();
+        let (places, shelf) = read::<Vec<Extent>>(&path, "seats 1").unwrap();
         written(&path);
         assert_eq!(shelf.at(places[1]).get::<Vec<String>>().unwrap(), ["B1", "B2"]);
         assert_eq!(shelf.at(places[0]).get::<String>().unwrap(), "A1");
@@ -115,11 +115,11 @@ mod tests {
         let directory = tempfile::tempdir().unwrap();
         let path = directory.path().join("0.snapshot");
         written(&path);
-        assert!(matches!(read::<Vec<Place>>(&path, "seats 2"), Err(Fault::OtherVersion)));
+        assert!(matches!(read::<Vec<Extent>>(&path, "seats 2"), Err(Fault::OtherVersion)));
         let whole = fs::read(&path).unwrap();
         for len in (0..whole.len()).rev().step_by(7) {
             fs::write(&path, &whole[..len]).unwrap();
-            assert!(read::<Vec<Place>>(&path, "seats 1").is_err(), "{len} bytes");
+            assert!(read::<Vec<Extent>>(&path, "seats 1").is_err(), "{len} bytes");
         }
     }
 
@@ -131,6 +131,6 @@ mod tests {
         let failed = write(&path, "seats 1", |_| Err::<(), _>(Fault::Damaged));
         assert!(failed.is_err());
         assert_eq!(fs::read_dir(directory.path()).unwrap().count(), 1);
-        assert!(read::<Vec<Place>>(&path, "seats 1").is_ok());
+        assert!(read::<Vec<Extent>>(&path, "seats 1").is_ok());
     }
 }

@@ -9,6 +9,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used))]
 
 mod collector;
+mod deprecated;
 mod sample;
 
 use std::sync::OnceLock;
@@ -21,6 +22,8 @@ use tracing::info;
 use usher_events::ids::CommandId;
 
 pub use self::collector::CollectorError;
+#[allow(deprecated)]
+pub use self::deprecated::{Place, follows};
 use self::sample::Sample;
 
 /// How long the last steps may take to reach the collector.
@@ -65,13 +68,13 @@ pub fn is_on() -> bool {
 }
 
 /// Whether this command is followed.
-pub fn follows(command: CommandId) -> bool {
+pub fn is_traced(command: CommandId) -> bool {
     tracer_for(command).is_some()
 }
 
 /// Where in usher a step was taken.
 #[derive(Debug, Clone, Copy)]
-pub enum Place {
+pub enum Stage {
     /// Where the request came; by the command's name.
     Request(&'static str),
     /// Where it was decided, and waited until that was durable.
@@ -88,28 +91,28 @@ pub struct Step(Box<Begun>);
 #[derive(Debug)]
 struct Begun {
     command: CommandId,
-    place: Place,
+    stage: Stage,
     at: SystemTime,
 }
 
 impl Step {
     /// The first step of `command`, or its next; none if it is not followed.
-    pub fn begin(command: CommandId, place: Place) -> Option<Self> {
-        follows(command).then(|| Self::begun(command, place, SystemTime::now()))
+    pub fn begin(command: CommandId, stage: Stage) -> Option<Self> {
+        is_traced(command).then(|| Self::begun(command, stage, SystemTime::now()))
     }
 
     /// The same for one that began earlier.
-    pub fn begun(command: CommandId, place: Place, at: SystemTime) -> Self {
-        Self(Box::new(Begun { command, place, at }))
+    pub fn begun(command: CommandId, stage: Stage, at: SystemTime) -> Self {
+        Self(Box::new(Begun { command, stage, at }))
     }
 
     /// Tells the collector, and of a request the log lines too. `fault` is for
     /// what usher failed at, not for a refusal.
     pub fn end(self, outcome: &'static str, fault: bool) {
         let Some(tracer) = tracer_for(self.0.command) else { return };
-        let (command, place) = (self.0.command, self.0.place);
+        let (command, stage) = (self.0.command, self.0.stage);
         let span = self.0.span(outcome, fault, tracer.scope.clone());
-        if let Place::Request(name) = place {
+        if let Stage::Request(name) = stage {
             let took_ms =
                 span.end_time.duration_since(span.start_time).unwrap_or_default().as_secs_f64() * 1e3;
             info!(trace_id = %command.0.simple(), command = name, outcome, took_ms, "traced a command");
@@ -121,10 +124,10 @@ impl Step {
 impl Begun {
     fn span(self, outcome: &'static str, fault: bool, scope: InstrumentationScope) -> SpanData {
         let of_request = span_of_request(self.command);
-        let (name, span, parent, kind) = match self.place {
-            Place::Request(name) => (name.into(), of_request, SpanId::INVALID, SpanKind::Server),
-            Place::Writer => ("writer".into(), any_span(), of_request, SpanKind::Internal),
-            Place::View(name) => (format!("view {name}").into(), any_span(), of_request, SpanKind::Consumer),
+        let (name, span, parent, kind) = match self.stage {
+            Stage::Request(name) => (name.into(), of_request, SpanId::INVALID, SpanKind::Server),
+            Stage::Writer => ("writer".into(), any_span(), of_request, SpanKind::Internal),
+            Stage::View(name) => (format!("view {name}").into(), any_span(), of_request, SpanKind::Consumer),
         };
         let trace = TraceId::from(self.command.0.as_u128());
         SpanData {

@@ -45,8 +45,8 @@ mod tests {
             (0..10_000_u64).map(|i| CommandId(Uuid::from_u64_pair(7, i * ((1 << RANDOM_BITS) / 10_000))));
         for (ratio, expected) in [(0.0, 0), (0.01, 100), (0.5, 5_000), (1.0, 10_000)] {
             let sample = Sample::of(ratio);
-            let followed = ids.clone().filter(|id| sample.has(*id)).count();
-            assert!(followed.abs_diff(expected) <= 1, "{ratio}: {followed}");
+            let traced = ids.clone().filter(|id| sample.has(*id)).count();
+            assert!(traced.abs_diff(expected) <= 1, "{ratio}: {followed}");
         }
         assert!(!Sample::of(1.0).has(CommandId(Uuid::nil())));
     }

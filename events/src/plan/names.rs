@@ -14,7 +14,8 @@ use crate::ids::SeatId;
     "seat": "balcony-3-7", "zone": "Balcony", "row": "3", "number": "7", "row_label": "Table 3",
     "seat_label": "Chair 7", "category": "Prime", "price": {"amount": 1500, "currency": "EUR"},
 })))]
-pub struct Place {
+#[cfg_attr(feature = "schema", schema(as = Place))]
+pub struct SeatLabel {
     /// The `seat_guid`.
     #[cfg_attr(feature = "schema", schema(value_type = String))]
     pub seat: SeatId,
@@ -37,7 +38,7 @@ pub struct Place {
     pub price: Option<Money>,
 }
 
-impl Place {
+impl SeatLabel {
     /// In one line: `Balcony G7`, `Floor 12-7`, `Floor Table 3 Chair 7`.
     pub fn text(&self) -> String {
         let seat = match (&self.row_label, &self.seat_label) {
@@ -144,11 +145,11 @@ impl Names {
     }
 
     /// What the plan's nth seat is called, whose id is `seat`.
-    pub fn place(&self, nth: usize, seat: SeatId) -> Option<Place> {
+    pub fn place(&self, nth: usize, seat: SeatId) -> Option<SeatLabel> {
         let name = self.seats.get(nth)?;
         let (row, number) = (self.rows.get(name.row as usize)?, self.numbers.get(name.number as usize)?);
         let (category, price) = self.categories.get(name.category as usize)?;
-        Some(Place {
+        Some(SeatLabel {
             seat,
             zone: row.zone.clone(),
             row: row.row.clone(),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use tokio::sync::Mutex;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
-use usher_events::plan::{Names, Place, Plan, SeatDetails};
+use usher_events::plan::{Names, Plan, SeatDetails, SeatLabel};
 use usher_log::partition::partition_of;
 
 use super::BookingReader;
@@ -36,12 +36,12 @@ impl NamedHall {
     }
 
     /// What a seat is called, if it is here.
-    pub fn place(&self, seat: &SeatId) -> Option<Place> {
+    pub fn place(&self, seat: &SeatId) -> Option<SeatLabel> {
         self.names.place(*self.index.get(seat)?, seat.clone())
     }
 
     /// The same of several, in their order.
-    pub fn places(&self, seats: &[SeatId]) -> Vec<Place> {
+    pub fn places(&self, seats: &[SeatId]) -> Vec<SeatLabel> {
         seats.iter().filter_map(|seat| self.place(seat)).collect()
     }
 }
@@ -81,7 +81,7 @@ impl SeatNames {
         opening: &OpeningId,
         showing: &ShowingId,
         seats: &[SeatId],
-    ) -> Result<AsOf<Option<Vec<Place>>>, ViewError> {
+    ) -> Result<AsOf<Option<Vec<SeatLabel>>>, ViewError> {
         let plan = self.bookings.plan_of(opening, partition_of(opening, self.partitions), showing).await?;
         let hall = match &plan.value {
             Some(plan) => Some(self.hall(opening, plan).await?),

@@ -81,7 +81,7 @@ impl<P: Part> Kept<P> {
 
     /// It was read back from there.
     pub(super) fn wake(&mut self, part: P, from: &Shelved) {
-        if self.shelved().is_some_and(|shelved| shelved.place() == from.place()) {
+        if self.shelved().is_some_and(|shelved| shelved.extent() == from.extent()) {
             let (part, shelved) = (Arc::new(part), Some(from.clone()));
             *self = Self::Here { part, shelved, stays: AtomicU32::new(STAYS_READ) };
         }

@@ -61,12 +61,12 @@ pub(crate) trait Part: Debug + Clone + Serialize + DeserializeOwned + Send + Syn
         _: impl Iterator<Item = &'a Self::Brief>,
         _: &Self::Common,
         _: &Shelf,
-    ) -> Result<Vec<(Hash, usher_shelf::Place)>, Fault> {
+    ) -> Result<Vec<(Hash, usher_shelf::Extent)>, Fault> {
         Ok(Vec::new())
     }
 
     /// Notes where a snapshot has it.
-    fn know_common(_: &Self::Common, _: Vec<(Hash, usher_shelf::Place)>, _: &Shelf) {}
+    fn know_common(_: &Self::Common, _: Vec<(Hash, usher_shelf::Extent)>, _: &Shelf) {}
 }
 
 /// One partition of a view.

@@ -77,7 +77,7 @@ struct Index<B> {
     stops: Stops,
     openings: Vec<Written<B>>,
     /// What the openings have in common.
-    common: Vec<(Hash, usher_shelf::Place)>,
+    common: Vec<(Hash, usher_shelf::Extent)>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -85,7 +85,7 @@ struct Written<B> {
     opening: OpeningId,
     is_current: bool,
     brief: B,
-    at: usher_shelf::Place,
+    at: usher_shelf::Extent,
 }
 
 /// A partition as it was at a position.
@@ -122,7 +122,7 @@ impl<P: Part> Moment<P> {
                 Known::Here(part) => (part.brief().clone(), shelf.put(&*part)?),
                 Known::Shelved(brief, shelved) => (brief, shelf.copy(&shelved)?),
             };
-            openings.push(Written { opening, is_current, brief, at: shelved.place() });
+            openings.push(Written { opening, is_current, brief, at: shelved.extent() });
             std::thread::yield_now();
         }
         let common = P::put_common(openings.iter().map(|written| &written.brief), common, shelf)?;

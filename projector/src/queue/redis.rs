@@ -35,7 +35,7 @@ use futures::{StreamExt, TryStreamExt, stream};
 use usher_events::ids::OpeningId;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition};
-use usher_reach::renewed::Renewed;
+use usher_reach::rotation::Rotating;
 use usher_reach::trust;
 
 use crate::progress::Ends;
@@ -189,7 +189,7 @@ impl RedisQueues {
     /// Views in the server of `client`, under keys that begin with `prefix`.
     /// Connects when it is needed, and again when the connection is lost or leads
     /// to a server that is of no use.
-    pub fn new(client: impl Into<Renewed<Client>>, prefix: &str) -> Result<Self, RedisError> {
+    pub fn new(client: impl Into<Rotating<Client>>, prefix: &str) -> Result<Self, RedisError> {
         let connection = Connection::new(client.into())?;
         let scripts = Scripts {
             step: Script::new(concat!(

@@ -5,14 +5,14 @@ use sqlx::AssertSqlSafe;
 use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, Login, RedisQueues};
 use usher_reach::database;
-use usher_reach::renewed::{Asking, Renewed};
+use usher_reach::rotation::{Asking, Rotating};
 use uuid::Uuid;
 
 use crate::own_redis::OwnRedis;
 use crate::servers::address;
 
 /// Has `server` replaced by `new` when somebody asks for it.
-fn renew_when_asked<T: Send + Sync + 'static>(asking: Asking, server: Renewed<T>, new: T) {
+fn rotate_when_asked<T: Send + Sync + 'static>(asking: Asking, server: Rotating<T>, new: T) {
     tokio::spawn(async move {
         asking.asked().await;
         server.replace(new);
@@ -29,14 +29,14 @@ async fn a_statement_waits_for_the_password_that_postgres_takes_now() {
     tell(format!("CREATE ROLE {role} LOGIN PASSWORD 'old'")).await;
     let options = |password| database::options(&url, &role, password).unwrap();
     let asking = Asking::default();
-    let server = Renewed::new(options("old"), asking.renewals());
+    let server = Rotating::new(options("old"), asking.trigger());
     let database = checkpoints::database(server.clone(), 2);
     let ask = async || sqlx::query_scalar::<_, i32>("SELECT 1").fetch_one(&database).await;
     assert_eq!(ask().await.unwrap(), 1);
 
     tell(format!("ALTER ROLE {role} PASSWORD 'n@w: 1'")).await;
     tell(format!("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '{role}'")).await;
-    renew_when_asked(asking, server, options("n@w: 1"));
+    rotate_when_asked(asking, server, options("n@w: 1"));
     assert_eq!(ask().await.unwrap(), 1);
     database.close().await;
     tell(format!("DROP ROLE {role}")).await;
@@ -51,9 +51,9 @@ async fn a_request_waits_for_the_password_that_redis_takes_now() {
         redis::client_with(&format!("redis://{}", own.address), &login).unwrap()
     };
     let asking = Asking::default();
-    let server = Renewed::new(client("old"), asking.renewals());
+    let server = Rotating::new(client("old"), asking.trigger());
     let views = RedisQueues::new(server.clone(), "test").unwrap();
-    renew_when_asked(asking, server, client("n@w: 1"));
+    rotate_when_asked(asking, server, client("n@w: 1"));
     views.note_partitions(1).await.unwrap();
     let fixed = RedisQueues::new(client("wrong"), "test").unwrap();
     let refused = fixed.note_partitions(1).await.unwrap_err().to_string();

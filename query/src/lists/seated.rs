@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use serde::Serialize;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
-use usher_events::plan::{Money, Place};
+use usher_events::plan::{Money, SeatLabel};
 use usher_projector::page::Page;
 use usher_projector::store::AsOf;
 use utoipa::ToSchema;
@@ -23,13 +23,13 @@ pub(crate) struct Seated {
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
     /// Each seat's label and price.
-    places: Vec<Place>,
+    places: Vec<SeatLabel>,
     /// Sum of the seats' list prices; null if they have no prices or use several currencies.
     #[schema(required = true)]
     pub(super) amount: Option<Money>,
 }
 
-fn sum(places: &[Place]) -> Option<Money> {
+fn sum(places: &[SeatLabel]) -> Option<Money> {
     let mut prices = places.iter().filter_map(|place| place.price.as_ref());
     let first = prices.next()?.clone();
     prices.try_fold(first, |sum, price| {
@@ -40,7 +40,7 @@ fn sum(places: &[Place]) -> Option<Money> {
 
 impl Seated {
     pub(super) fn names(&self) -> String {
-        self.places.iter().map(Place::text).collect::<Vec<_>>().join(", ")
+        self.places.iter().map(SeatLabel::text).collect::<Vec<_>>().join(", ")
     }
 
     pub(super) fn number(&self, decimal: Decimal) -> String {

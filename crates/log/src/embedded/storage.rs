@@ -10,7 +10,7 @@ use std::sync::{Mutex, PoisonError};
 use bytes::Bytes;
 use rustix::fs::OFlags;
 
-use super::room::Roomy;
+use super::preallocation::PreallocatedFile;
 
 /// What is written begins and ends at multiples of this, in bytes: the largest
 /// that disks ask for.
@@ -37,7 +37,7 @@ pub trait Storage: Debug + Send + Sync + 'static {
 /// ways, since a cache beside the writes may tell what was there before.
 #[derive(Debug)]
 pub(super) struct DirectFile {
-    file: Roomy,
+    file: PreallocatedFile,
     /// What was written last: memory for the next write.
     written: Mutex<Aligned>,
 }
@@ -59,7 +59,7 @@ impl DirectFile {
             Err(fault) if fault.kind() == ErrorKind::InvalidInput => open(OFlags::DSYNC),
             opened => opened,
         };
-        Ok(Self { file: Roomy::new(file?)?, written: Mutex::new(Aligned::new(0)) })
+        Ok(Self { file: PreallocatedFile::new(file?)?, written: Mutex::new(Aligned::new(0)) })
     }
 
     pub(super) fn file(&self) -> &File {

@@ -13,7 +13,7 @@ use rdkafka::types::RDKafkaRespErr;
 use tracing::{info, warn};
 
 use super::contact::{self, Contact};
-use super::security::Kept;
+use super::security::CachedClient;
 use super::topic::{
     Layout, MESSAGE_LIMITS, Setting, Settings, Severity, TopicFacts, TopicFault, facts, find_faults, needed,
     record_limit,
@@ -142,9 +142,9 @@ pub async fn repair_topic(config: &KafkaConfig) -> Result<Vec<TopicFault>, Admin
 /// again and again.
 pub struct TopicClient {
     /// Changes and describes topics.
-    admin: Kept<AdminClient<Contact>>,
+    admin: CachedClient<AdminClient<Contact>>,
     /// Knows where they are, and says why brokers cannot be reached.
-    consumer: Arc<Kept<BaseConsumer<Contact>>>,
+    consumer: Arc<CachedClient<BaseConsumer<Contact>>>,
     contact: Contact,
     config: KafkaConfig,
 }
@@ -159,9 +159,9 @@ impl TopicClient {
     pub(super) fn sharing(
         config: &KafkaConfig,
         contact: Contact,
-        consumer: Arc<Kept<BaseConsumer<Contact>>>,
+        consumer: Arc<CachedClient<BaseConsumer<Contact>>>,
     ) -> Self {
-        Self { admin: Kept::default(), consumer, contact, config: config.clone() }
+        Self { admin: CachedClient::default(), consumer, contact, config: config.clone() }
     }
 
     /// The same as [`check`](Self::check), which tells the operator of warnings.

@@ -13,7 +13,7 @@ use rdkafka::util::Timeout;
 use usher_events::time::Timestamp;
 
 use super::contact::{self, Contact};
-use super::security::Kept;
+use super::security::CachedClient;
 use super::{ConfigFault, KafkaConfig, headers, producer, reader};
 use crate::Partition;
 use crate::record::{Offset, Record};
@@ -53,7 +53,7 @@ pub struct DeadLetterFault(String);
 pub struct DeadLetters {
     config: Arc<KafkaConfig>,
     contact: Contact,
-    producer: Kept<FutureProducer<Contact>>,
+    producer: CachedClient<FutureProducer<Contact>>,
 }
 
 impl std::fmt::Debug for DeadLetters {
@@ -67,7 +67,7 @@ impl DeadLetters {
     pub fn new(config: KafkaConfig) -> Result<Self, ConfigFault> {
         config.check(&producer::config(&config))?;
         let contact = Contact::new(&config.security);
-        Ok(Self { config: Arc::new(config), contact, producer: Kept::default() })
+        Ok(Self { config: Arc::new(config), contact, producer: CachedClient::default() })
     }
 
     /// Keeps a copy of a record, durably; the offset it has in the topic. A value

@@ -59,7 +59,7 @@ pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
 }
 
 /// One producer with the threads that report what becomes of its records.
-pub(super) struct Lane {
+pub(super) struct PartitionProducer {
     topic: String,
     /// The certificates that it began with.
     certificates: u64,
@@ -69,14 +69,14 @@ pub(super) struct Lane {
     reporter: Option<JoinHandle<()>>,
 }
 
-impl Lane {
+impl PartitionProducer {
     /// Makes the producer and starts its threads; it connects by itself.
     pub(super) fn start(config: &KafkaConfig, contact: Contact) -> Result<Self, ConfigFault> {
         let shared = Arc::new(Shared::default());
         let context = Deliveries { contact, shared: Arc::clone(&shared) };
         let certificates = config.security.certificates();
         let producer: Arc<BaseProducer<Deliveries>> = config.make(&self::config(config), context)?;
-        let mut lane = Self {
+        let mut partition_producer = Self {
             topic: config.topic.clone(),
             certificates,
             producer: Some(Arc::clone(&producer)),
@@ -89,15 +89,15 @@ impl Lane {
         let builder = std::thread::Builder::new().name("usher-reporter".to_owned());
         let reporter = builder.spawn(move || reporting.report_all()).map_err(no_thread)?;
         drop(shared.reporter.set(reporter.thread().clone()));
-        lane.reporter = Some(reporter);
+        partition_producer.reporter = Some(reporter);
         let builder = std::thread::Builder::new().name("usher-poller".to_owned());
         let poller = builder.spawn(move || {
             while !shared.stopping.load(Ordering::Relaxed) {
                 producer.poll(POLL);
             }
         });
-        lane.poller = Some(poller.map_err(no_thread)?);
-        Ok(lane)
+        partition_producer.poller = Some(poller.map_err(no_thread)?);
+        Ok(partition_producer)
     }
 
     /// Whether another is to take its place: librdkafka takes nothing any more,
@@ -156,7 +156,7 @@ impl Lane {
     }
 }
 
-impl Drop for Lane {
+impl Drop for PartitionProducer {
     /// Gives up what is in flight; each record is still reported.
     fn drop(&mut self) {
         self.shared.stopping.store(true, Ordering::Relaxed);

@@ -340,15 +340,15 @@ impl KafkaConfig {
 
 /// A client that is used again and again, and made anew when the certificates
 /// that it began with were replaced.
-pub(super) struct Kept<T: Send + Sync + 'static>(Mutex<Option<(u64, Arc<T>)>>);
+pub(super) struct CachedClient<T: Send + Sync + 'static>(Mutex<Option<(u64, Arc<T>)>>);
 
-impl<T: Send + Sync + 'static> Default for Kept<T> {
+impl<T: Send + Sync + 'static> Default for CachedClient<T> {
     fn default() -> Self {
         Self(Mutex::default())
     }
 }
 
-impl<T: Send + Sync + 'static> Kept<T> {
+impl<T: Send + Sync + 'static> CachedClient<T> {
     /// The client; `make` makes it where there is none, or only an old one.
     pub(super) fn get(
         &self,
@@ -370,7 +370,7 @@ impl<T: Send + Sync + 'static> Kept<T> {
     }
 }
 
-impl<T: Send + Sync + 'static> Drop for Kept<T> {
+impl<T: Send + Sync + 'static> Drop for CachedClient<T> {
     fn drop(&mut self) {
         let kept = self.0.get_mut().unwrap_or_else(PoisonError::into_inner);
         if let Some(client) = kept.take() {
@@ -435,7 +435,7 @@ mod tests {
             login: None,
         };
         let security = Security::new(tls("one"), || {});
-        let kept = Kept::default();
+        let kept = CachedClient::default();
         let client = |made: u32| kept.get(&security, || Ok(Arc::new(made))).unwrap();
         assert_eq!(*client(1), 1);
         security.replace(tls("one"));

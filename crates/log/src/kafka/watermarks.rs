@@ -13,7 +13,7 @@ use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
 use tokio::sync::oneshot;
 
 use super::contact::{self, Contact};
-use super::security::Kept;
+use super::security::CachedClient;
 use super::{KafkaConfig, signed};
 use crate::Partition;
 
@@ -28,7 +28,7 @@ type Marks = (i64, i64);
 pub(super) struct Watermarks {
     config: Arc<KafkaConfig>,
     contact: Contact,
-    client: Arc<Kept<BaseConsumer<Contact>>>,
+    client: Arc<CachedClient<BaseConsumer<Contact>>>,
     pending: Mutex<Vec<(Partition, oneshot::Sender<Marks>)>>,
     /// Held while a batch is in flight; the next one fills meanwhile.
     in_flight: Mutex<()>,
@@ -44,7 +44,7 @@ impl Watermarks {
     pub(super) fn new(
         config: Arc<KafkaConfig>,
         contact: Contact,
-        client: Arc<Kept<BaseConsumer<Contact>>>,
+        client: Arc<CachedClient<BaseConsumer<Contact>>>,
     ) -> Arc<Self> {
         let (pending, in_flight, failing) = Default::default();
         Arc::new(Self { config, contact, client, pending, in_flight, failing })

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use usher_events::event::HallChanged;
 use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::plan::Showing;
-use usher_shelf::{Fault, Place, Shelf, Shelved};
+use usher_shelf::{Extent, Fault, Shelf, Shelved};
 
 use super::super::counts::Counts;
 use super::super::hall::Hall;
@@ -87,12 +87,12 @@ impl Part for Bookings {
         briefs: impl Iterator<Item = &'a Brief>,
         houses: &Houses,
         shelf: &Shelf,
-    ) -> Result<Vec<(Hash, Place)>, Fault> {
+    ) -> Result<Vec<(Hash, Extent)>, Fault> {
         let keys: BTreeSet<&Hash> = briefs.flat_map(|brief| brief.plans.values()).collect();
         keys.into_iter().map(|key| Ok((*key, houses.copy(key, shelf)?))).collect()
     }
 
-    fn know_common(houses: &Houses, places: Vec<(Hash, Place)>, shelf: &Shelf) {
+    fn know_common(houses: &Houses, places: Vec<(Hash, Extent)>, shelf: &Shelf) {
         places.into_iter().for_each(|(key, place)| houses.know(key, shelf.at(place)));
     }
 }

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use sha2::{Digest, Sha256};
 use usher_events::ids::Hash;
 use usher_events::plan::Plan;
-use usher_shelf::{Fault, Place, Shelf, Shelved};
+use usher_shelf::{Extent, Fault, Shelf, Shelved};
 
 use super::super::hall::Hall;
 
@@ -84,13 +84,13 @@ impl Houses {
     }
 
     /// Puts the house under `key` on another shelf, too.
-    pub(super) fn copy(&self, key: &Hash, shelf: &Shelf) -> Result<Place, Fault> {
+    pub(super) fn copy(&self, key: &Hash, shelf: &Shelf) -> Result<Extent, Fault> {
         let shelved = self.known().get(key).and_then(|known| known.shelved.clone());
         let copy = match shelved {
             Some(shelved) => shelf.copy(&shelved)?,
             None => shelf.put(&self.get(key)?.plan)?,
         };
-        Ok(copy.place())
+        Ok(copy.extent())
     }
 
     /// Notes where the house under `key` is.

@@ -14,7 +14,7 @@ use ::redis::{
 };
 use futures::FutureExt;
 use tracing::warn;
-use usher_reach::renewed::Renewed;
+use usher_reach::rotation::Rotating;
 
 /// How long one answer may take.
 const ANSWER_WITHIN: Duration = Duration::from_secs(5);
@@ -32,7 +32,7 @@ const SAID_EVERY: Duration = Duration::from_secs(60);
 pub(super) struct Connection(Arc<Shared>);
 
 struct Shared {
-    server: Renewed<Client>,
+    server: Rotating<Client>,
     state: Mutex<State>,
 }
 
@@ -75,7 +75,7 @@ fn answers_elsewhere(value: &Value) -> bool {
 
 impl Connection {
     /// Connects when it is needed.
-    pub(super) fn new(server: Renewed<Client>) -> RedisResult<Self> {
+    pub(super) fn new(server: Rotating<Client>) -> RedisResult<Self> {
         let state = State { current: Current::new(server.get())?, since: Instant::now(), said: None };
         Ok(Self(Arc::new(Shared { server, state: Mutex::new(state) })))
     }

@@ -8,7 +8,7 @@ use futures::StreamExt;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::time::timeout;
 use tracing::{info, warn};
-use usher_reach::renewed::Renewed;
+use usher_reach::rotation::Rotating;
 
 use super::connection::is_refused;
 use super::{RedisQueues, with_layout};
@@ -54,7 +54,7 @@ enum Ended {
 }
 
 /// Announces what other processes publish, for ever.
-pub async fn listen(client: impl Into<Renewed<Client>>, prefix: String, announcer: Announcer) {
+pub async fn listen(client: impl Into<Rotating<Client>>, prefix: String, announcer: Announcer) {
     let (server, channel, mut is_away) = (client.into(), channel(&with_layout(&prefix)), false);
     loop {
         let client = server.get();

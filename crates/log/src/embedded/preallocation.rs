@@ -12,6 +12,9 @@ use tracing::warn;
 
 use super::storage::{Aligned, BLOCK};
 
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_log::embedded::room";
+
 /// How much room there is when nothing is written, in bytes.
 const AHEAD: u64 = 4 * 1024 * 1024;
 /// How much is made at once, in bytes: the disk has other writes to do.
@@ -19,7 +22,7 @@ const PIECE: usize = 256 * 1024;
 
 /// A file that is longer than what is written in it: zeros stand behind.
 #[derive(Debug)]
-pub(super) struct Roomy {
+pub(super) struct PreallocatedFile {
     shared: Arc<Shared>,
     maker: Option<JoinHandle<()>>,
 }
@@ -37,7 +40,7 @@ struct Shared {
     ended: AtomicBool,
 }
 
-impl Roomy {
+impl PreallocatedFile {
     /// Changes nothing in `file` before it is cut and written.
     pub(super) fn new(file: File) -> io::Result<Self> {
         let shared = Arc::new(Shared {
@@ -90,7 +93,7 @@ impl Roomy {
     }
 }
 
-impl Drop for Roomy {
+impl Drop for PreallocatedFile {
     fn drop(&mut self) {
         self.shared.ended.store(true, Ordering::Release);
         self.wake_maker();
@@ -122,7 +125,7 @@ impl Shared {
             }
             let position = self.end.load(Ordering::Acquire);
             if let Err(fault) = self.file.write_all_at(zeros.bytes(), position) {
-                warn!(%fault, "log file preallocation failed; appends will be slower, until space runs out");
+                warn!(target: LOG_TARGET, %fault, "log file preallocation failed; appends will be slower, until space runs out");
                 return;
             }
             self.end.store(position + PIECE as u64, Ordering::Release);
@@ -138,16 +141,16 @@ mod tests {
     fn room_is_made_before_it_is_needed_and_never_over_what_is_written() {
         const BLOCKS: u64 = 4_000;
         let (file, size) = (tempfile::tempfile().unwrap(), BLOCK as u64);
-        let roomy = Roomy::new(file.try_clone().unwrap()).unwrap();
-        roomy.cut(0).unwrap();
+        let preallocated = PreallocatedFile::new(file.try_clone().unwrap()).unwrap();
+        preallocated.cut(0).unwrap();
         let of = |block: u64| vec![u8::try_from(block % 255 + 1).unwrap(); BLOCK];
         for block in 0..BLOCKS {
-            roomy.write(block * size, &of(block)).unwrap();
+            preallocated.write(block * size, &of(block)).unwrap();
         }
-        while roomy.shared.end.load(Ordering::Acquire) < BLOCKS * size + AHEAD / 2 {
+        while preallocated.shared.end.load(Ordering::Acquire) < BLOCKS * size + AHEAD / 2 {
             thread::yield_now();
         }
-        drop(roomy);
+        drop(preallocated);
         assert!(file.metadata().unwrap().len() >= BLOCKS * size + AHEAD / 2);
         let mut read = vec![0; BLOCK];
         for block in 0..BLOCKS {
@@ -160,7 +163,7 @@ mod tests {
     fn a_file_that_is_only_read_is_not_changed() {
         let file = tempfile::tempfile().unwrap();
         file.set_len(10).unwrap();
-        drop(Roomy::new(file.try_clone().unwrap()).unwrap());
+        drop(PreallocatedFile::new(file.try_clone().unwrap()).unwrap());
         assert_eq!(file.metadata().unwrap().len(), 10);
     }
 }

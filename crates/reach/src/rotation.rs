@@ -14,7 +14,7 @@ const PATIENCE: Duration = Duration::from_secs(5);
 
 /// Asks for secrets to be fetched again. Cheap to clone.
 #[derive(Debug, Clone, Default)]
-pub struct Renewals(Option<Arc<Asked>>);
+pub struct RotationTrigger(Option<Arc<Asked>>);
 
 #[derive(Debug, Default)]
 struct Asked {
@@ -29,8 +29,8 @@ pub struct Asking(Arc<Asked>);
 
 impl Asking {
     /// For those who may ask.
-    pub fn renewals(&self) -> Renewals {
-        Renewals(Some(Arc::clone(&self.0)))
+    pub fn trigger(&self) -> RotationTrigger {
+        RotationTrigger(Some(Arc::clone(&self.0)))
     }
 
     /// Waits until somebody asks.
@@ -40,12 +40,12 @@ impl Asking {
 
     /// Says whether asking has led to something: nobody waits for what does
     /// not come.
-    pub fn answered(&self, renewed: bool) {
-        self.0.in_vain.store(!renewed, Ordering::Relaxed);
+    pub fn answered(&self, rotated: bool) {
+        self.0.in_vain.store(!rotated, Ordering::Relaxed);
     }
 }
 
-impl Renewals {
+impl RotationTrigger {
     /// Has the secrets fetched again at once. Whether that may help.
     pub fn ask(&self) -> bool {
         let Some(asked) = &self.0 else { return false };
@@ -55,35 +55,35 @@ impl Renewals {
 }
 
 /// A value that may be replaced. All clones have the same one.
-pub struct Renewed<T> {
+pub struct Rotating<T> {
     values: Arc<watch::Sender<Arc<T>>>,
-    renewals: Renewals,
+    trigger: RotationTrigger,
 }
 
-impl<T> Clone for Renewed<T> {
+impl<T> Clone for Rotating<T> {
     fn clone(&self) -> Self {
-        Self { values: Arc::clone(&self.values), renewals: self.renewals.clone() }
+        Self { values: Arc::clone(&self.values), trigger: self.trigger.clone() }
     }
 }
 
-impl<T> fmt::Debug for Renewed<T> {
+impl<T> fmt::Debug for Rotating<T> {
     /// Values are secrets, or contain them.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Renewed").finish_non_exhaustive()
     }
 }
 
-impl<T> From<T> for Renewed<T> {
+impl<T> From<T> for Rotating<T> {
     /// A value that nobody replaces.
     fn from(value: T) -> Self {
-        Self::new(value, Renewals::default())
+        Self::new(value, RotationTrigger::default())
     }
 }
 
-impl<T> Renewed<T> {
+impl<T> Rotating<T> {
     /// Begins with `value`. Who is refused with it asks `renewals`.
-    pub fn new(value: T, renewals: Renewals) -> Self {
-        Self { values: Arc::new(watch::Sender::new(Arc::new(value))), renewals }
+    pub fn new(value: T, trigger: RotationTrigger) -> Self {
+        Self { values: Arc::new(watch::Sender::new(Arc::new(value))), trigger }
     }
 
     /// The value now. Another one is another pointer, even if it is equal.
@@ -108,7 +108,7 @@ impl<T> Renewed<T> {
         if self.is_old(refused) {
             return true;
         }
-        if !self.renewals.ask() {
+        if !self.trigger.ask() {
             return false;
         }
         let another = values.wait_for(|value| !Arc::ptr_eq(value, refused));
@@ -123,7 +123,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn who_is_refused_has_the_secret_fetched_and_goes_on_with_the_new_one() {
         let asking = Asking::default();
-        let password = Renewed::new("old", asking.renewals());
+        let password = Rotating::new("old", asking.trigger());
         let (renewing, refused) = (password.clone(), password.get());
         tokio::spawn(async move {
             asking.asked().await;
@@ -137,10 +137,10 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn nobody_waits_for_a_secret_that_does_not_come() {
-        let fixed = Renewed::from("fixed");
+        let fixed = Rotating::from("fixed");
         assert!(!fixed.after(&fixed.get()).await);
         let asking = Asking::default();
-        let password = Renewed::new("wrong", asking.renewals());
+        let password = Rotating::new("wrong", asking.trigger());
         let begun = tokio::time::Instant::now();
         assert!(!password.after(&password.get()).await);
         assert_eq!(begun.elapsed(), PATIENCE);
