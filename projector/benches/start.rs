@@ -124,7 +124,7 @@ async fn start(file: &Path, snapshots: &Path) -> (f64, f64) {
     let ready = begun.elapsed();
     projections.stop().await;
     let stopping = Instant::now();
-    usher_projector::lanes::end(&queues, &bookings).await;
+    usher_projector::memory_store::end(&queues, &bookings).await;
     (ready.as_secs_f64(), stopping.elapsed().as_secs_f64())
 }
 

@@ -15,11 +15,12 @@ pub mod booking;
 #[cfg(feature = "servers")]
 pub mod checkpoints;
 pub mod dead_letter;
-mod followed;
+mod deprecated;
 pub mod history;
 pub mod judge;
-pub mod lanes;
+mod lag;
 mod lineage;
+pub mod memory_store;
 pub mod page;
 #[cfg(feature = "servers")]
 mod pool;
@@ -27,12 +28,15 @@ pub mod progress;
 pub mod projection;
 pub mod queue;
 pub mod repair;
-mod standing;
 mod stops;
 pub mod store;
 #[cfg(feature = "servers")]
 mod tables;
+mod traced;
 pub mod webhooks;
+
+#[allow(deprecated)]
+pub use crate::deprecated::lanes;
 
 /// The default name of the analysts' database role.
 pub const ANALYST: &str = "usher_analyst";

@@ -20,7 +20,10 @@ use usher_log::record::Offset;
 use usher_log::{Log, Partition};
 
 #[cfg(feature = "servers")]
-pub use self::stored::Kept;
+pub use self::stored::StoredProgress;
+#[cfg(feature = "servers")]
+#[allow(deprecated)]
+pub use crate::deprecated::Kept;
 use crate::store::{Store, ViewError};
 
 /// How often a projector looks where the log ends.

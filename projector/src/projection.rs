@@ -18,10 +18,10 @@ use usher_log::{Log, Partition, ReadError};
 
 use crate::ahead::{Ahead, Step};
 use crate::dead_letter::{DeadLetter, DeadLetters};
-use crate::followed;
 use crate::judge::Judged;
-use crate::standing::{self, Standing, Standings};
+use crate::lag::{self, LagTracker, LagTrackers};
 use crate::store::{Batch, Changed, Checkpoint, Stop, Store, StoreError};
+use crate::traced;
 
 pub use crate::admin::{Inspected, inspect, resume, skip};
 pub use crate::announcer::Announcer;
@@ -43,7 +43,7 @@ pub struct Projections {
     announcer: Announcer,
     stop: CancellationToken,
     tasks: TaskTracker,
-    standings: Standings,
+    trackers: LagTrackers,
 }
 
 impl Projections {
@@ -62,10 +62,10 @@ impl Projections {
             announcer: announcer.clone(),
             stop: CancellationToken::new(),
             tasks: TaskTracker::new(),
-            standings: Standings::default(),
+            trackers: LagTrackers::default(),
         };
         stores.into_iter().for_each(|store| projections.add(&store));
-        let looking = standing::look(Arc::clone(log), Arc::clone(&projections.standings));
+        let looking = lag::look(Arc::clone(log), Arc::clone(&projections.trackers));
         projections.tasks.spawn(projections.stop.clone().run_until_cancelled_owned(looking));
         projections
     }
@@ -74,7 +74,7 @@ impl Projections {
     pub fn add(&self, store: &Arc<dyn Store>) {
         let troubled = Arc::new(AtomicUsize::new(0));
         for partition in 0..self.partitions {
-            let standing = standing::register(&mut self.standings(), store.projection(), partition);
+            let tracker = lag::register(&mut self.trackers(), store.projection(), partition);
             let projection = Projection {
                 log: Arc::clone(&self.log),
                 store: Arc::clone(store),
@@ -83,7 +83,7 @@ impl Projections {
                 stop: self.stop.clone(),
                 partition,
                 partitions: self.partitions,
-                standing,
+                tracker,
                 troubled: Arc::clone(&troubled),
             };
             self.tasks.spawn(projection.run());
@@ -93,33 +93,33 @@ impl Projections {
     /// Projects only `partitions` from now on, and reports only on them. Until this
     /// is called, all are projected. A step under way is finished first.
     pub fn assign(&self, partitions: &BTreeSet<Partition>) {
-        self.standings().iter().for_each(|standing| standing.assign(partitions));
+        self.trackers().iter().for_each(|tracker| tracker.assign(partitions));
     }
 
-    fn standings(&self) -> MutexGuard<'_, Vec<Arc<Standing>>> {
-        self.standings.lock().unwrap_or_else(PoisonError::into_inner)
+    fn trackers(&self) -> MutexGuard<'_, Vec<Arc<LagTracker>>> {
+        self.trackers.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Whether every view that goes on has once had all that was in the log.
     pub fn caught_up(&self) -> bool {
-        self.standings().iter().all(|standing| standing.has_had_all() || standing.stopped().is_some())
+        self.trackers().iter().all(|tracker| tracker.has_had_all() || tracker.stopped().is_some())
     }
 
     /// How many records the view that has the most to do is behind the log, as
     /// far as is known.
     pub fn most_behind(&self) -> u64 {
-        self.standings().iter().filter_map(|standing| standing.lag()).max().unwrap_or(0)
+        self.trackers().iter().filter_map(|tracker| tracker.lag()).max().unwrap_or(0)
     }
 
     /// Which projections stand still until somebody acts, and why.
     pub fn stopped(&self) -> Vec<String> {
-        self.standings().iter().filter_map(|standing| standing.stopped()).collect()
+        self.trackers().iter().filter_map(|tracker| tracker.stopped()).collect()
     }
 
     /// Which projections have not moved for a while, though there is something
     /// to do, and why. They go on by themselves as soon as they can.
     pub fn standing_still(&self) -> Vec<String> {
-        self.standings().iter().filter_map(|standing| standing.stands_still()).collect()
+        self.trackers().iter().filter_map(|tracker| tracker.stands_still()).collect()
     }
 
     /// Ends all loops; a step under way is finished first. A step is never
@@ -140,7 +140,7 @@ struct Projection {
     partition: Partition,
     /// How many the log has.
     partitions: u32,
-    standing: Arc<Standing>,
+    tracker: Arc<LagTracker>,
     /// How many partitions of this projection cannot be updated.
     troubled: Arc<AtomicUsize>,
 }
@@ -203,7 +203,7 @@ impl Outage {
 impl Projection {
     async fn run(mut self) {
         let shutdown = self.stop.clone();
-        while let Some(revoked) = self.standing.next_assignment(&shutdown).await {
+        while let Some(revoked) = self.tracker.next_assignment(&shutdown).await {
             self.stop = revoked;
             self.run_while_assigned().await;
         }
@@ -253,7 +253,7 @@ impl Projection {
     }
 
     async fn stand_still(&self, outage: &mut Outage, reason: &str) {
-        self.standing.is_troubled(reason);
+        self.tracker.is_troubled(reason);
         if !outage.told {
             let (projection, partition) = (self.store.projection(), self.partition);
             // What is away is away for all partitions: the first one says so.
@@ -294,10 +294,10 @@ impl Projection {
             {
                 rebuild_until = None;
             }
-            self.standing.is_at(checkpoint.position);
+            self.tracker.is_at(checkpoint.position);
             self.step(&mut ahead, &mut checkpoint).await?;
             if rebuild_until.is_none() {
-                self.standing.goes_on();
+                self.tracker.goes_on();
             }
             if outage.over() {
                 let (projection, partition, position) =
@@ -372,7 +372,7 @@ impl Projection {
                 Ok(()) => {
                     *checkpoint = batch.to;
                     self.announce(&batch);
-                    followed::tell(&records, self.store.projection());
+                    traced::tell(&records, self.store.projection());
                 }
                 Err(StoreError::Poison { offset, reason }) => {
                     self.apply_before(&batch, offset).await?;
@@ -440,7 +440,7 @@ impl Projection {
 
     fn note_stopped(&self, why: &impl Display) {
         let (projection, partition) = (self.store.projection(), self.partition);
-        self.standing.is_stopped(format!("{projection} of partition {partition}: {why}"));
+        self.tracker.is_stopped(format!("{projection} of partition {partition}: {why}"));
     }
 
     fn gauge_stopped(&self, value: f64) {

@@ -12,7 +12,7 @@ use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
 use usher_projector::booking::{RefundState, RefundsAsked};
-use usher_projector::history::Course;
+use usher_projector::history::OpeningFunnel;
 use usher_projector::page::Paging;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
@@ -119,7 +119,7 @@ async fn report(
     let (partition, at_least) = after.wait(&state, &opening, Views::Both).await?;
     let sales = state.sales(&opening, partition, at_least).await?;
     let course = state.once_at(partition, at_least, || state.histories.course(&opening, partition)).await?;
-    let Course { funnel: [joined, admitted, entered, held, booked], refusals, minutes } = course.value;
+    let OpeningFunnel { funnel: [joined, admitted, entered, held, booked], refusals, minutes } = course.value;
 
     let mut refusals: Vec<_> =
         refusals.into_iter().map(|(reason, count)| RefusalCount { reason, count }).collect();

@@ -124,7 +124,10 @@ impl Asked {
         shared.times.record(method, route, status, took);
         let id_text = id.to_str().unwrap_or_default();
         if let Some(Fault(detail)) = response.extensions_mut().remove() {
-            error!(target: LOG_TARGET, request = id_text, method, route, detail, "request failed with an internal error");
+            error!(
+                target: LOG_TARGET, request = id_text, method, route, detail,
+                "request failed with an internal error"
+            );
         }
         let (status, took_us) = (status.as_u16(), took.as_micros());
         debug!(target: LOG_TARGET, request = id_text, method, route, status, took_us, "answered");

@@ -6,7 +6,7 @@ use usher_events::plan::{Plan, Showing};
 use usher_events::states::{BookingState, HoldState};
 use usher_events::time::Timestamp;
 
-use super::{BookingView, CheckIn, HoldView, Operated, Refund, SeatStep, SettlementView, seat_step};
+use super::{BookingView, CheckIn, HoldView, Refund, SeatStep, SettlementView, StaffAction, seat_step};
 use crate::store::{Deadline, Located};
 
 /// One change of a booking view.
@@ -50,14 +50,14 @@ pub enum Change {
     /// A payment ended so.
     Settlement(HoldId, PaymentReference, SettlementView),
     /// An operator did something.
-    Operated(Operated),
+    Operated(StaffAction),
 }
 
 impl Change {
     /// What `located` changes, in order.
     pub fn of(located: &Located) -> Vec<Self> {
         let given = located.offset;
-        let mut changes: Vec<Self> = Operated::of(located).map(Self::Operated).into_iter().collect();
+        let mut changes: Vec<Self> = StaffAction::of(located).map(Self::Operated).into_iter().collect();
         let ended = |changes: &mut Vec<Self>, released: &ReleasedHold, state| {
             changes.push(Self::HoldState(released.hold, state));
         };

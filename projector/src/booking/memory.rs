@@ -21,54 +21,54 @@ use usher_shelf::{Fault, Shelf};
 use self::bookings::Bookings;
 use self::houses::Houses;
 use super::{
-    BookingReader, BookingView, BookingsAsked, Change, Guests, HoldView, HoldsAsked, Operated, RefundView,
-    RefundsAsked, SeatChanges, SeatCounts, SeatMap, SeatStep, SettlementView,
+    BookingReader, BookingView, BookingsAsked, Change, Guests, HoldView, HoldsAsked, RefundView,
+    RefundsAsked, SeatChanges, SeatCounts, SeatMap, SeatStep, SettlementView, StaffAction,
 };
-use crate::lanes::{Lane, Lanes, Snapshots, When};
+use crate::memory_store::{MemoryStore, PartitionState, Snapshots, When};
 use crate::page::{Page, Paging};
 use crate::store::{Act, AsOf, Batch, Checkpoint, Located, Skip, Stop, Store, StoreError, ViewError};
 
 /// Booking views in memory. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct MemoryBookings {
-    lanes: Lanes<Bookings>,
+    store: MemoryStore<Bookings>,
 }
 
 impl MemoryBookings {
     /// Empty views of `partitions` partitions.
     pub fn new(partitions: u32) -> Self {
-        Self { lanes: Lanes::new(partitions, None) }
+        Self { store: MemoryStore::new(partitions, None) }
     }
 
     /// The same with snapshots in `directory`: a view of `log` begins with the
     /// last one.
     pub fn in_directory(partitions: u32, directory: PathBuf, log: Arc<dyn Log>) -> Self {
-        Self { lanes: Lanes::new(partitions, Some(Snapshots { directory, log })) }
+        Self { store: MemoryStore::new(partitions, Some(Snapshots { directory, log })) }
     }
 
     /// Takes a snapshot of each partition that has much new since its last one.
     pub async fn look(&self) -> Result<(), Fault> {
-        self.lanes.take_snapshots(When::Running).await
+        self.store.take_snapshots(When::Running).await
     }
 
     /// Takes the last snapshots, for the next start.
     pub async fn end(&self) -> Result<(), Fault> {
-        self.lanes.take_snapshots(When::Ending).await
+        self.store.take_snapshots(When::Ending).await
     }
 
     /// Puts openings on `shelf` that are over and that nobody needed since the
     /// last time, and lets go of them but for what lists show. Blocks.
-    pub fn rest(&self, shelf: &Shelf) -> Result<(), Fault> {
-        self.lanes.rest(shelf)
+    pub fn evict(&self, shelf: &Shelf) -> Result<(), Fault> {
+        self.store.evict(shelf)
     }
 
     /// How many openings are in memory whole.
     pub fn awake(&self) -> usize {
-        self.lanes.awake()
+        self.store.awake()
     }
 }
 
-impl Lane<Bookings> {
+impl PartitionState<Bookings> {
     fn apply(&mut self, located: &Located, houses: &Houses) -> Result<(), StoreError> {
         let changes = Change::of(located);
         if !changes.is_empty() {
@@ -91,21 +91,22 @@ impl Store for MemoryBookings {
     }
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.lanes.write(partition, |lane| Ok(lane.checkpoint))
+        self.store.write(partition, |state| Ok(state.checkpoint))
     }
 
     async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.lanes.resume(partition).await?;
+        self.store.resume(partition).await?;
         self.checkpoint(partition).await
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
-            self.lanes.expect(batch, at).await?;
-            let apply =
-                |lane: &mut Lane<Bookings>, located: &Located| lane.apply(located, &self.lanes.common);
-            at = self.lanes.apply_some(batch, at, |_| false, apply)?;
+            self.store.expect(batch, at).await?;
+            let apply = |state: &mut PartitionState<Bookings>, located: &Located| {
+                state.apply(located, &self.store.common)
+            };
+            at = self.store.apply_some(batch, at, |_| false, apply)?;
             if at >= batch.events.len() {
                 return Ok(());
             }
@@ -113,22 +114,22 @@ impl Store for MemoryBookings {
     }
 
     async fn stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError> {
-        self.lanes.write(partition, |lane| {
-            lane.stops.stop = Some(stop.clone());
+        self.store.write(partition, |state| {
+            state.stops.stop = Some(stop.clone());
             Ok(())
         })
     }
 
     async fn stopped(&self, partition: Partition) -> Result<Option<Stop>, StoreError> {
-        self.lanes.write(partition, |lane| Ok(lane.stops.stop.clone()))
+        self.store.write(partition, |state| Ok(state.stops.stop.clone()))
     }
 
     async fn go_on(&self, partition: Partition, skip: Option<&Skip>, act: &Act) -> Result<(), StoreError> {
-        self.lanes.write(partition, |lane| lane.stops.go_on(&mut lane.checkpoint, skip, act))
+        self.store.write(partition, |state| state.stops.go_on(&mut state.checkpoint, skip, act))
     }
 
     async fn acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError> {
-        self.lanes.write(partition, |lane| Ok(lane.stops.acts()))
+        self.store.write(partition, |state| Ok(state.stops.acts()))
     }
 }
 
@@ -139,7 +140,7 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Vec<Showing>>, ViewError> {
-        self.lanes.brief(opening, partition, |brief| {
+        self.store.brief(opening, partition, |brief| {
             brief.into_iter().flat_map(|brief| &brief.showings).map(|shown| shown.showing.clone()).collect()
         })
     }
@@ -151,7 +152,7 @@ impl BookingReader for MemoryBookings {
         plan: &PlanName,
     ) -> Result<AsOf<Option<Plan>>, ViewError> {
         let read = |bookings: &Bookings| bookings.houses.get(plan).map(|house| house.plan.clone());
-        self.lanes.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn seats(
@@ -168,7 +169,7 @@ impl BookingReader for MemoryBookings {
                 seats: seats.all(hall),
             })
         };
-        self.lanes.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn changes(
@@ -184,7 +185,7 @@ impl BookingReader for MemoryBookings {
             let changes = || SeatChanges { plan, version: seats.version, seats: seats.since(hall, since) };
             (since <= seats.version).then(changes)
         };
-        self.lanes.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn counts(
@@ -192,7 +193,7 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
-        self.lanes.brief(opening, partition, |brief| {
+        self.store.brief(opening, partition, |brief| {
             let showings = brief.into_iter().flat_map(|brief| &brief.showings);
             showings.map(|shown| (shown.showing.showing.clone(), shown.counts.told())).collect()
         })
@@ -205,7 +206,7 @@ impl BookingReader for MemoryBookings {
         hold: HoldId,
     ) -> Result<AsOf<Option<HoldView>>, ViewError> {
         let read = |bookings: &Bookings| bookings.holds.get(&hold).cloned();
-        self.lanes.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn booking(
@@ -215,7 +216,7 @@ impl BookingReader for MemoryBookings {
         booking: BookingId,
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
         let read = |bookings: &Bookings| bookings.bookings.get(&booking).cloned();
-        self.lanes.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn booking_called(
@@ -227,7 +228,7 @@ impl BookingReader for MemoryBookings {
         let read = |bookings: &Bookings| {
             bookings.bookings.get(bookings.references.get(&reference.to_string())?).cloned()
         };
-        self.lanes.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn bookings(
@@ -241,7 +242,7 @@ impl BookingReader for MemoryBookings {
             let all = all.into_iter().flat_map(|all| all.bookings.iter()).map(|(_, booking)| booking);
             paging.of(all.filter(|booking| asked.has(booking)), |booking| booking.booking).cloned()
         };
-        self.lanes.ask(opening, partition, read).await
+        self.store.ask(opening, partition, read).await
     }
 
     async fn holds(
@@ -255,7 +256,7 @@ impl BookingReader for MemoryBookings {
             let all = all.into_iter().flat_map(|all| all.holds.iter()).map(|(_, hold)| hold);
             paging.of(all.filter(|hold| asked.has(hold)), |hold| hold.hold).cloned()
         };
-        self.lanes.ask(opening, partition, read).await
+        self.store.ask(opening, partition, read).await
     }
 
     async fn refunds(
@@ -269,7 +270,7 @@ impl BookingReader for MemoryBookings {
             let all = all.into_iter().flat_map(Bookings::refund_views);
             paging.of(all.filter(|refund| asked.has(refund)), |refund| refund.refund)
         };
-        self.lanes.ask(opening, partition, read).await
+        self.store.ask(opening, partition, read).await
     }
 
     async fn guests(
@@ -277,7 +278,7 @@ impl BookingReader for MemoryBookings {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, Guests>>, ViewError> {
-        self.lanes.ask(opening, partition, |all| all.map(Bookings::guests).unwrap_or_default()).await
+        self.store.ask(opening, partition, |all| all.map(Bookings::guests).unwrap_or_default()).await
     }
 
     async fn seat_steps(
@@ -288,7 +289,7 @@ impl BookingReader for MemoryBookings {
         seat: &SeatId,
     ) -> Result<AsOf<Vec<SeatStep>>, ViewError> {
         let read = |bookings: &Bookings| Some(bookings.showing(showing)?.0.steps_of(seat));
-        self.lanes.ask(opening, partition, |bookings| bookings.and_then(read).unwrap_or_default()).await
+        self.store.ask(opening, partition, |bookings| bookings.and_then(read).unwrap_or_default()).await
     }
 
     async fn plan_of(
@@ -297,7 +298,7 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
         showing: &ShowingId,
     ) -> Result<AsOf<Option<PlanName>>, ViewError> {
-        self.lanes.brief(opening, partition, |brief| brief?.plan_of(showing))
+        self.store.brief(opening, partition, |brief| brief?.plan_of(showing))
     }
 
     async fn settlement(
@@ -309,21 +310,21 @@ impl BookingReader for MemoryBookings {
     ) -> Result<AsOf<Option<SettlementView>>, ViewError> {
         let read =
             |bookings: &Bookings| bookings.settlements.get(&(hold, payment_reference.clone())).cloned();
-        self.lanes.ask(opening, partition, |bookings| bookings.and_then(read)).await
+        self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
     }
 
     async fn operated(
         &self,
         opening: &OpeningId,
         partition: Partition,
-    ) -> Result<AsOf<Vec<Operated>>, ViewError> {
+    ) -> Result<AsOf<Vec<StaffAction>>, ViewError> {
         let read = |bookings: Option<&Bookings>| {
             bookings.into_iter().flat_map(|bookings| &bookings.operated).cloned().collect()
         };
-        self.lanes.ask(opening, partition, read).await
+        self.store.ask(opening, partition, read).await
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.lanes.reached(partition)
+        self.store.reached(partition)
     }
 }

@@ -6,12 +6,12 @@ mod filter;
 mod hall;
 pub mod memory;
 mod names;
-mod operated;
 #[cfg(feature = "servers")]
 pub mod postgres;
 mod refund;
 mod rows;
 mod seat_step;
+mod staff_actions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,12 +30,14 @@ use usher_log::Partition;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
 
+#[allow(deprecated)]
+pub use crate::deprecated::{OPERATED_SHOWN, Operated};
 pub use change::Change;
 pub use filter::{About, BookingsAsked, CameIn, HoldsAsked, RefundsAsked};
 pub use names::{NamedHall, SeatNames};
-pub use operated::{OPERATED_SHOWN, Operated};
 pub use refund::{Refund, RefundState, RefundView};
 pub use seat_step::{SEAT_STEPS_TOLD, SeatStep};
+pub use staff_actions::{STAFF_ACTIONS_SHOWN, StaffAction};
 
 /// A seat of a showing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -293,12 +295,12 @@ pub trait BookingReader: Send + Sync + 'static {
         showing: &ShowingId,
     ) -> Result<AsOf<Option<PlanName>>, ViewError>;
 
-    /// What operators did, newest first, at most [`OPERATED_SHOWN`].
+    /// What operators did, newest first, at most [`STAFF_ACTIONS_SHOWN`].
     async fn operated(
         &self,
         opening: &OpeningId,
         partition: Partition,
-    ) -> Result<AsOf<Vec<Operated>>, ViewError>;
+    ) -> Result<AsOf<Vec<StaffAction>>, ViewError>;
 
     /// How far the view of `partition` is.
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError>;

@@ -12,7 +12,7 @@ use super::BookingReader;
 use crate::store::{AsOf, ViewError};
 
 /// How many seats the halls may have whose names are kept.
-const SEATS_KEPT: usize = 1_000_000;
+const SEATS_CACHED: usize = 1_000_000;
 
 /// What a plan says of each of its seats.
 #[derive(Debug)]
@@ -48,7 +48,7 @@ impl NamedHall {
 
 /// A plan keeps its seats: what was read once stays true. Which plan a showing has does not.
 #[derive(Debug, Default)]
-struct Kept {
+struct Cached {
     halls: HashMap<(OpeningId, PlanName), Arc<NamedHall>>,
     seats: usize,
 }
@@ -57,7 +57,7 @@ struct Kept {
 pub struct SeatNames {
     bookings: Arc<dyn BookingReader>,
     partitions: u32,
-    kept: Mutex<Kept>,
+    kept: Mutex<Cached>,
 }
 
 impl SeatNames {
@@ -68,7 +68,7 @@ impl SeatNames {
 
     /// Drops the cached halls: in another log a plan's name may mean another hall.
     pub async fn forget(&self) {
-        *self.kept.lock().await = Kept::default();
+        *self.kept.lock().await = Cached::default();
     }
 
     /// What `seats` of a showing are called, in this order; none as long as the
@@ -104,8 +104,8 @@ impl SeatNames {
         let body = self.bookings.plan(opening, partition_of(opening, self.partitions), plan).await?.value;
         let lost = || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
         let hall = Arc::new(NamedHall::of(body.ok_or_else(lost)?));
-        if kept.seats + hall.index.len() > SEATS_KEPT {
-            *kept = Kept::default();
+        if kept.seats + hall.index.len() > SEATS_CACHED {
+            *kept = Cached::default();
         }
         kept.seats += hall.index.len();
         kept.halls.insert(key, Arc::clone(&hall));

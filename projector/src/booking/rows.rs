@@ -11,7 +11,7 @@ use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
-use super::{BookingView, Change, CheckIn, HoldView, Operated, Refund, SeatStep, SettlementView};
+use super::{BookingView, Change, CheckIn, HoldView, Refund, SeatStep, SettlementView, StaffAction};
 use crate::store::{Deadline, Located};
 
 /// What changes in a hold that is in the table already.
@@ -54,7 +54,7 @@ pub(super) struct Rows {
     pub(super) bookings: HashMap<(OpeningId, BookingId), BookingView>,
     pub(super) booking_seats: HashMap<(OpeningId, BookingId), Vec<SeatId>>,
     pub(super) settlements: Vec<(OpeningId, HoldId, PaymentReference, SettlementView)>,
-    pub(super) operated: Vec<(OpeningId, Offset, Operated)>,
+    pub(super) operated: Vec<(OpeningId, Offset, StaffAction)>,
     pub(super) steps: Vec<StepRow>,
     pub(super) check_ins: HashMap<(OpeningId, BookingId), Vec<CheckIn>>,
     pub(super) refunds: Vec<(OpeningId, Refund)>,

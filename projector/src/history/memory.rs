@@ -8,7 +8,7 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::{Log, Partition, ReadError};
 
-use super::{Course, Details, Happened, HistoryReader, Stage, details};
+use super::{Details, Happened, HistoryReader, OpeningFunnel, Stage, details};
 use crate::page::{Page, Paging};
 use crate::queue::memory::MemoryQueues;
 use crate::store::{AsOf, ViewError};
@@ -69,7 +69,11 @@ impl HistoryReader for LoggedHistory {
         self.queues.visitors(opening, partition, reached, paging).await
     }
 
-    async fn course(&self, opening: &OpeningId, partition: Partition) -> Result<AsOf<Course>, ViewError> {
+    async fn course(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<OpeningFunnel>, ViewError> {
         self.queues.course(opening, partition).await
     }
 }

@@ -1,6 +1,6 @@
 //! What happened to each visitor, by the log: why they are where they are.
 
-mod course;
+mod funnel;
 pub mod memory;
 #[cfg(feature = "servers")]
 pub mod postgres;
@@ -16,8 +16,10 @@ use usher_log::record::Offset;
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, ViewError};
 
-pub(crate) use course::Tally;
-pub use course::{Course, Stage};
+#[allow(deprecated)]
+pub use crate::deprecated::Course;
+pub(crate) use funnel::Tally;
+pub use funnel::{OpeningFunnel, Stage};
 
 /// So much is told of a visitor: the newest.
 pub const TOLD: usize = 200;
@@ -183,5 +185,9 @@ pub trait HistoryReader: Send + Sync + 'static {
     ) -> Result<AsOf<Page<(Ticket, Stage)>>, ViewError>;
 
     /// How an opening went so far.
-    async fn course(&self, opening: &OpeningId, partition: Partition) -> Result<AsOf<Course>, ViewError>;
+    async fn course(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<OpeningFunnel>, ViewError>;
 }

@@ -9,7 +9,7 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_reach::database::Database;
 
-use super::{Course, Details, Happened, HistoryReader, Stage, TOLD, details};
+use super::{Details, Happened, HistoryReader, OpeningFunnel, Stage, TOLD, details};
 use crate::answers::{decoded, page, paged, parsed, rows, ticket, with_checkpoint};
 use crate::checkpoints::{Checkpoints, signed, unsigned};
 use crate::page::{Page, Paging};
@@ -92,7 +92,11 @@ impl HistoryReader for PostgresHistory {
         page(rows(&self.checkpoints.pool, query).await?, paging, place, |(ticket, _)| *ticket)
     }
 
-    async fn course(&self, opening: &OpeningId, partition: Partition) -> Result<AsOf<Course>, ViewError> {
+    async fn course(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+    ) -> Result<AsOf<OpeningFunnel>, ViewError> {
         let query = with_checkpoint!(
             "analytics",
             "SELECT true AS found,
@@ -109,7 +113,7 @@ impl HistoryReader for PostgresHistory {
         let query = query.bind(partition.cast_signed()).bind(opening.as_str());
         decoded(rows(&self.checkpoints.pool, query).await?, |rows| {
             let row = rows.first().ok_or(sqlx::Error::RowNotFound)?;
-            Ok(Course {
+            Ok(OpeningFunnel {
                 funnel: row.try_get::<[i64; 5], _>("funnel")?.map(unsigned),
                 refusals: parsed(row.try_get("refusals")?)?,
                 minutes: parsed::<Vec<_>>(row.try_get("minutes")?)?.into_iter().collect(),

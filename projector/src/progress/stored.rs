@@ -14,7 +14,7 @@ use crate::queue::redis::RedisQueues;
 use crate::store::ViewError;
 
 /// Of projections that run elsewhere, by what they keep in Redis and Postgres.
-pub struct Kept {
+pub struct StoredProgress {
     /// The queue views.
     pub queues: RedisQueues,
     /// The database of all others.
@@ -22,7 +22,7 @@ pub struct Kept {
 }
 
 #[async_trait]
-impl ProgressReader for Kept {
+impl ProgressReader for StoredProgress {
     async fn queue_progress(&self, partition: Partition) -> Result<Vec<Progress>, ViewError> {
         Ok(vec![self.queues.progress(partition).await?])
     }

@@ -62,8 +62,8 @@ impl Projection {
             return Ok(());
         }
         self.report_mismatch(stale, "continuing with the first new event");
-        self.standing.goes_on();
-        let to = divergence(&*self.log, self.partition, stale, |read| self.standing.is_at(read)).await?;
+        self.tracker.goes_on();
+        let to = divergence(&*self.log, self.partition, stale, |read| self.tracker.is_at(read)).await?;
         Ok(outbox.rewind(self.partition, self.partitions, stale, to).await?)
     }
 
@@ -86,7 +86,7 @@ impl Projection {
         if let Repair::Rebuild(view) = self.store.repair() {
             view.mark(self.partition, at, false).await?;
         }
-        self.standing.goes_on();
+        self.tracker.goes_on();
         info!(projection = self.store.projection(), partition = self.partition, "the view is rebuilt");
         Ok(true)
     }

@@ -17,8 +17,8 @@ use usher_shelf::{Fault, Shelf};
 
 use self::queue::{Prepared, Queue};
 use super::{HallChanges, OpeningStatus, QueueReader, QueueStep, StatusPatch, TicketView};
-use crate::history::{Course, Stage, TOLD};
-use crate::lanes::{Lane, Lanes, Snapshots, When};
+use crate::history::{OpeningFunnel, Stage, TOLD};
+use crate::memory_store::{MemoryStore, PartitionState, Snapshots, When};
 use crate::page::{Page, Paging};
 use crate::store::{Act, AsOf, Batch, Checkpoint, Located, Skip, Stop, Store, StoreError, ViewError};
 
@@ -28,40 +28,40 @@ const NUMBER_CHUNK: usize = 1_024;
 /// Queue views in memory. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct MemoryQueues {
-    lanes: Lanes<Queue>,
+    store: MemoryStore<Queue>,
 }
 
 impl MemoryQueues {
     /// Empty views of `partitions` partitions.
     pub fn new(partitions: u32) -> Self {
-        Self { lanes: Lanes::new(partitions, None) }
+        Self { store: MemoryStore::new(partitions, None) }
     }
 
     /// The same with snapshots in `directory`: a view of `log` begins with the
     /// last one.
     pub fn in_directory(partitions: u32, directory: PathBuf, log: Arc<dyn Log>) -> Self {
-        Self { lanes: Lanes::new(partitions, Some(Snapshots { directory, log })) }
+        Self { store: MemoryStore::new(partitions, Some(Snapshots { directory, log })) }
     }
 
     /// Takes a snapshot of each partition that has much new since its last one.
     pub async fn look(&self) -> Result<(), Fault> {
-        self.lanes.take_snapshots(When::Running).await
+        self.store.take_snapshots(When::Running).await
     }
 
     /// Takes the last snapshots, for the next start.
     pub async fn end(&self) -> Result<(), Fault> {
-        self.lanes.take_snapshots(When::Ending).await
+        self.store.take_snapshots(When::Ending).await
     }
 
     /// Puts openings on `shelf` that are over and that nobody needed since the
     /// last time, and lets go of them but for what lists show. Blocks.
-    pub fn rest(&self, shelf: &Shelf) -> Result<(), Fault> {
-        self.lanes.rest(shelf)
+    pub fn evict(&self, shelf: &Shelf) -> Result<(), Fault> {
+        self.store.evict(shelf)
     }
 
     /// How many openings are in memory whole.
     pub fn awake(&self) -> usize {
-        self.lanes.awake()
+        self.store.awake()
     }
 
     /// Reads an opening's queue, wherever it is.
@@ -70,13 +70,13 @@ impl MemoryQueues {
         opening: &OpeningId,
         find: impl FnOnce(&Queue) -> T,
     ) -> Result<T, ViewError> {
-        let Some(partition) = self.lanes.find(opening) else { return Ok(T::default()) };
-        let found = self.lanes.ask(opening, partition, |queue| queue.map(find)).await?;
+        let Some(partition) = self.store.find(opening) else { return Ok(T::default()) };
+        let found = self.store.ask(opening, partition, |queue| queue.map(find)).await?;
         Ok(found.value.unwrap_or_default())
     }
 }
 
-impl Lane<Queue> {
+impl PartitionState<Queue> {
     fn apply(&mut self, located: &Located, prepared: Prepared) -> Result<(), StoreError> {
         let poison = |reason: String| StoreError::Poison { offset: located.offset, reason };
         let after = located.after();
@@ -108,7 +108,7 @@ impl MemoryQueues {
         ticket: &Ticket,
     ) -> Result<AsOf<Vec<Offset>>, ViewError> {
         let told = |queue: Option<&Queue>| queue.map_or_else(Vec::new, |queue| queue.told_of(ticket, TOLD));
-        self.lanes.ask(opening, partition, told).await
+        self.store.ask(opening, partition, told).await
     }
 
     /// A page of the places in line. A copy is looked through, so that the view goes on meanwhile.
@@ -119,7 +119,7 @@ impl MemoryQueues {
         reached: Option<Stage>,
         paging: Paging<Ticket>,
     ) -> Result<AsOf<Page<(Ticket, Stage)>>, ViewError> {
-        let copy = self.lanes.ask(opening, partition, |queue| queue.cloned().unwrap_or_default()).await?;
+        let copy = self.store.ask(opening, partition, |queue| queue.cloned().unwrap_or_default()).await?;
         let page = move |queue: Queue| {
             let asked = queue.places().filter(|(_, stage)| reached.is_none_or(|reached| reached == *stage));
             paging.of(asked, |(ticket, _)| *ticket)
@@ -133,9 +133,9 @@ impl MemoryQueues {
         &self,
         opening: &OpeningId,
         partition: Partition,
-    ) -> Result<AsOf<Course>, ViewError> {
+    ) -> Result<AsOf<OpeningFunnel>, ViewError> {
         let course = |queue: &Queue| queue.tally.course.clone();
-        self.lanes.ask(opening, partition, |queue| queue.map(course).unwrap_or_default()).await
+        self.store.ask(opening, partition, |queue| queue.map(course).unwrap_or_default()).await
     }
 
     /// What a large event leads to, computed while readers go on: a million
@@ -152,9 +152,9 @@ impl MemoryQueues {
             return Ok(Prepared::Nothing);
         }
         let prepare = move || match held {
-            None => views.lanes.copy(&opening, partition).map(|queue| Prepared::Cohort(queue.lobby())),
+            None => views.store.copy(&opening, partition).map(|queue| Prepared::Cohort(queue.lobby())),
             Some((seed, beacon)) => {
-                let draw = views.lanes.copy(&opening, partition)?.draw(&seed, beacon.as_ref())?;
+                let draw = views.store.copy(&opening, partition)?.draw(&seed, beacon.as_ref())?;
                 let order = draw.order();
                 let absent = views.note_numbers(partition, &opening, &order)?;
                 Some(Prepared::Drawn { order, absent })
@@ -170,8 +170,8 @@ impl MemoryQueues {
     fn note_numbers(&self, partition: Partition, opening: &OpeningId, order: &[Ticket]) -> Option<Vec<u32>> {
         let mut absent = Vec::new();
         for (first, chunk) in (1u32..).step_by(NUMBER_CHUNK).zip(order.chunks(NUMBER_CHUNK)) {
-            let noted = self.lanes.write(partition, |lane| {
-                Ok(lane.part(opening).map(|queue| queue.note_numbers(first, chunk, &mut absent)))
+            let noted = self.store.write(partition, |state| {
+                Ok(state.part(opening).map(|queue| queue.note_numbers(first, chunk, &mut absent)))
             });
             noted.ok().flatten()?;
             std::thread::yield_now();
@@ -191,24 +191,24 @@ impl Store for MemoryQueues {
     }
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.lanes.write(partition, |lane| Ok(lane.checkpoint))
+        self.store.write(partition, |state| Ok(state.checkpoint))
     }
 
     async fn recover(&self, partition: Partition) -> Result<Checkpoint, StoreError> {
-        self.lanes.resume(partition).await?;
+        self.store.resume(partition).await?;
         self.checkpoint(partition).await
     }
 
     async fn apply(&self, batch: &Batch) -> Result<(), StoreError> {
         let mut at = 0;
         loop {
-            self.lanes.expect(batch, at).await?;
+            self.store.expect(batch, at).await?;
             let mut prepared = match batch.events.get(at) {
                 Some(located) => self.prepare(batch.partition, located).await?,
                 None => Prepared::Nothing,
             };
-            at = self.lanes.apply_some(batch, at, is_large, |lane, located| {
-                lane.apply(located, std::mem::replace(&mut prepared, Prepared::Nothing))
+            at = self.store.apply_some(batch, at, is_large, |state, located| {
+                state.apply(located, std::mem::replace(&mut prepared, Prepared::Nothing))
             })?;
             if at >= batch.events.len() {
                 return Ok(());
@@ -217,33 +217,33 @@ impl Store for MemoryQueues {
     }
 
     async fn stop(&self, partition: Partition, stop: &Stop) -> Result<(), StoreError> {
-        self.lanes.write(partition, |lane| {
-            lane.stops.stop = Some(stop.clone());
+        self.store.write(partition, |state| {
+            state.stops.stop = Some(stop.clone());
             Ok(())
         })
     }
 
     async fn stopped(&self, partition: Partition) -> Result<Option<Stop>, StoreError> {
-        self.lanes.write(partition, |lane| Ok(lane.stops.stop.clone()))
+        self.store.write(partition, |state| Ok(state.stops.stop.clone()))
     }
 
     async fn go_on(&self, partition: Partition, skip: Option<&Skip>, act: &Act) -> Result<(), StoreError> {
-        self.lanes.write(partition, |lane| lane.stops.go_on(&mut lane.checkpoint, skip, act))
+        self.store.write(partition, |state| state.stops.go_on(&mut state.checkpoint, skip, act))
     }
 
     async fn acts(&self, partition: Partition) -> Result<Vec<Act>, StoreError> {
-        self.lanes.write(partition, |lane| Ok(lane.stops.acts()))
+        self.store.write(partition, |state| Ok(state.stops.acts()))
     }
 }
 
 #[async_trait]
 impl QueueReader for MemoryQueues {
     async fn openings(&self) -> Result<Vec<OpeningId>, ViewError> {
-        self.lanes.openings()
+        self.store.openings()
     }
 
     async fn current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.lanes.current(partition)
+        self.store.current(partition)
     }
 
     async fn hall_changes(
@@ -252,7 +252,7 @@ impl QueueReader for MemoryQueues {
         partition: Partition,
         since: Offset,
     ) -> Result<AsOf<HallChanges>, ViewError> {
-        self.lanes.brief(opening, partition, |brief| {
+        self.store.brief(opening, partition, |brief| {
             brief.map(|brief| brief.halls.after(since)).unwrap_or_default()
         })
     }
@@ -262,7 +262,7 @@ impl QueueReader for MemoryQueues {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<Option<OpeningStatus>>, ViewError> {
-        self.lanes.brief(opening, partition, |brief| brief.map(|brief| brief.status.clone()))
+        self.store.brief(opening, partition, |brief| brief.map(|brief| brief.status.clone()))
     }
 
     async fn ticket(
@@ -271,7 +271,7 @@ impl QueueReader for MemoryQueues {
         partition: Partition,
         ticket: &Ticket,
     ) -> Result<AsOf<Option<TicketView>>, ViewError> {
-        self.lanes.ask(opening, partition, |queue| queue.and_then(|queue| queue.view(ticket))).await
+        self.store.ask(opening, partition, |queue| queue.and_then(|queue| queue.view(ticket))).await
     }
 
     async fn nth_waiting(
@@ -283,7 +283,7 @@ impl QueueReader for MemoryQueues {
         // Before the draw nobody is in line.
         let drawn = |queue: &&Queue| queue.brief.status.draw.seed.is_some();
         let nth = |queue: Option<&Queue>| queue.filter(drawn).and_then(|queue| queue.present.nth(skip));
-        Ok(self.lanes.ask(opening, partition, nth).await?.value)
+        Ok(self.store.ask(opening, partition, nth).await?.value)
     }
 
     async fn cohort(&self, opening: &OpeningId) -> Result<Arc<[Ticket]>, ViewError> {
@@ -295,6 +295,6 @@ impl QueueReader for MemoryQueues {
     }
 
     async fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.lanes.reached(partition)
+        self.store.reached(partition)
     }
 }

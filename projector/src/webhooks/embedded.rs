@@ -39,7 +39,7 @@ const CACHE_BYTES: usize = 4 * 1024 * 1024;
 
 /// A message as it is kept.
 #[derive(Serialize, Deserialize)]
-struct Kept {
+struct StoredMessage {
     message: Message,
     dead: bool,
 }
@@ -154,7 +154,7 @@ impl EmbeddedOutbox {
                 let opening =
                     OpeningId::new(opening).map_err(|error| OutboxError::Unavailable(error.to_string()))?;
                 let line = state.lines.entry((receiver.to_owned(), opening)).or_default();
-                let dead = from_json::<Kept>(kept.value())?.dead;
+                let dead = from_json::<StoredMessage>(kept.value())?.dead;
                 *(if dead { &mut line.dead } else { &mut line.waiting }) += 1;
             }
         }
@@ -211,7 +211,7 @@ impl EmbeddedOutbox {
             checkpoints.insert(partition, to_json(&to)?.as_slice()).map_err(away)?;
             let mut messages = transaction.open_table(MESSAGES).map_err(away)?;
             for Addressed { receiver, opening, message } in &told {
-                let kept = to_json(&Kept { message: message.clone(), dead: false })?;
+                let kept = to_json(&StoredMessage { message: message.clone(), dead: false })?;
                 messages.insert(key(receiver, opening, message.order), kept.as_slice()).map_err(away)?;
             }
         }
@@ -266,7 +266,7 @@ impl EmbeddedOutbox {
             table.range(key(receiver, opening, FIRST)..=key(receiver, opening, LAST)).map_err(away)?;
         let mut found = Vec::new();
         for entry in range {
-            let kept: Kept = from_json(entry.map_err(away)?.1.value())?;
+            let kept: StoredMessage = from_json(entry.map_err(away)?.1.value())?;
             if kept.dead == dead {
                 found.push(kept.message);
             }
@@ -301,7 +301,7 @@ fn note(
     move |transaction| {
         let mut table = transaction.open_table(MESSAGES).map_err(away)?;
         let order = message.order;
-        let kept = to_json(&Kept { message, dead })?;
+        let kept = to_json(&StoredMessage { message, dead })?;
         table.insert(key(&line.receiver, &line.opening, order), kept.as_slice()).map_err(away)?;
         Ok(())
     }
@@ -462,7 +462,7 @@ impl Outbox for EmbeddedOutbox {
                 for message in &dead {
                     let again =
                         Message { since: Timestamp::now(), attempts: 0, refusals: 0, ..message.clone() };
-                    let kept = to_json(&Kept { message: again, dead: false })?;
+                    let kept = to_json(&StoredMessage { message: again, dead: false })?;
                     table.insert(key(&receiver, &opening, message.order), kept.as_slice()).map_err(away)?;
                 }
             }

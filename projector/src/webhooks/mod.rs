@@ -2,12 +2,12 @@
 //! the log. docs/webhooks.md says what receivers may rely on.
 //!
 //! A projection of its own writes what is to be told into an [`Outbox`], in
-//! the same step as its checkpoint; a [`Courier`] for each receiver takes it from
+//! the same step as its checkpoint; a [`Dispatcher`] for each receiver takes it from
 //! there, in order per opening, until the receiver has taken it or it is a
 //! dead letter. An outbox is no view: what was told is not in the log.
 
 mod contents;
-mod courier;
+mod dispatcher;
 mod embedded;
 mod kind;
 mod message;
@@ -18,8 +18,10 @@ mod outbox;
 mod postgres;
 mod receiver;
 
+#[allow(deprecated)]
+pub use crate::deprecated::{Courier, Manner};
 pub use contents::{Contents, Undelivered};
-pub use courier::{Courier, Manner};
+pub use dispatcher::{Dispatcher, RetryPolicy};
 pub use embedded::EmbeddedOutbox;
 pub use kind::Kind;
 pub use message::{Message, Order};

@@ -14,7 +14,7 @@ use crate::answers::{Questions, assert_same};
 use crate::history::{Fact, PARTITION, batches, records};
 use crate::play::{Choice, play};
 use crate::servers::{PostgresCorner, RedisCorner};
-use crate::stage::{Disk, Disturbed, Fate, Kept, Trickle, caught_up, start, until};
+use crate::stage::{Disk, Disturbed, Fate, StoredLetters, Trickle, caught_up, start, until};
 
 /// What the views in memory answer, which nothing disturbed.
 struct Undisturbed {
@@ -157,7 +157,7 @@ async fn views_in_memory_are_rebuilt_from_the_log_and_say_when_they_have_it() {
     let log = log_of(&facts, 4).await;
     let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
     let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
-    let projections = start(&log, stores, &Arc::new(Kept::default()));
+    let projections = start(&log, stores, &Arc::new(StoredLetters::default()));
     assert!(!projections.caught_up(), "nobody has looked yet");
     until("catching up", async || projections.caught_up()).await;
     let undisturbed = Undisturbed::of(&facts).await;
@@ -174,7 +174,7 @@ async fn a_change_is_announced_when_the_view_has_it() {
     let queues = MemoryQueues::new(1);
     let announcer = usher_projector::projection::Announcer::default();
     let mut notices = announcer.listen();
-    let letters: Arc<dyn usher_projector::dead_letter::DeadLetters> = Arc::new(Kept::default());
+    let letters: Arc<dyn usher_projector::dead_letter::DeadLetters> = Arc::new(StoredLetters::default());
     let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone())];
     let projections = usher_projector::projection::Projections::start(&log, 1, stores, &letters, &announcer);
     disk.append(&records(&facts)).await;

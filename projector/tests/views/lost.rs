@@ -14,7 +14,7 @@ use crate::answers::{Questions, assert_same};
 use crate::history::{Fact, batches, records};
 use crate::play::play;
 use crate::servers::RedisCorner;
-use crate::stage::{Disk, Kept, caught_up, start};
+use crate::stage::{Disk, StoredLetters, caught_up, start};
 
 /// Keys as they were.
 struct Snapshot(Vec<(Vec<u8>, Vec<u8>)>);
@@ -84,7 +84,7 @@ async fn heals(concern: impl Fn(&str) -> bool, while_running: bool) {
     let disk = Arc::new(Disk::new());
     let log: Arc<dyn Log> = disk.clone();
     let stores: Vec<Arc<dyn Store>> = vec![Arc::new(corner.queues())];
-    let letters = Arc::new(Kept::default());
+    let letters = Arc::new(StoredLetters::default());
     let mut projections = Some(start(&log, stores.clone(), &letters));
     let append = async |part: &[StoredRecord]| {
         disk.append(part).await;
@@ -150,7 +150,7 @@ async fn a_redis_that_loses_everything_before_a_draw_is_filled_again_and_no_reco
     let closing = |fact: &Fact| matches!(fact, Fact::Happened(_, Event::LobbyClosed { .. }));
     let before = records(&facts[..facts.iter().position(closing).unwrap()]).len();
     let records = records(&facts);
-    let (disk, letters) = (Arc::new(Disk::new()), Arc::new(Kept::default()));
+    let (disk, letters) = (Arc::new(Disk::new()), Arc::new(StoredLetters::default()));
     let (log, stores): (Arc<dyn Log>, Vec<Arc<dyn Store>>) = (disk.clone(), vec![Arc::new(corner.queues())]);
     let projections = start(&log, stores.clone(), &letters);
     disk.append(&records[..before]).await;

@@ -8,9 +8,10 @@
 mod analysts;
 mod answers;
 mod archived;
-mod couriers;
+mod dispatchers;
 mod disturbed;
 mod every_event;
+mod eviction;
 mod failover;
 mod history;
 #[path = "../../../crates/audit/tests/judge/house.rs"]
@@ -29,7 +30,6 @@ mod poison;
 mod progress;
 mod queue_events;
 mod recomputed;
-mod rested;
 mod restored;
 mod restored_outbox;
 mod resumed;

@@ -24,7 +24,7 @@ async fn rows(database: &PostgresDatabase, query: &str) -> Vec<Value> {
 }
 
 /// The evening, in steps of so many records.
-async fn evening(size: usize) -> PostgresDatabase {
+async fn projected(size: usize) -> PostgresDatabase {
     let database = PostgresDatabase::new().await;
     let pool = &database.pool;
     let stores: [&dyn Store; 2] =
@@ -41,9 +41,9 @@ async fn evening(size: usize) -> PostgresDatabase {
 }
 
 #[tokio::test]
-async fn every_number_is_that_of_the_evening() {
+async fn every_number_is_that_of_the_opening() {
     for size in [1, 7, 1_000] {
-        let database = evening(size).await;
+        let database = projected(size).await;
         let sales = "SELECT category, currency, seats, sold, revenue, rehearsal FROM analytics.sales_v1";
         assert_eq!(
             rows(&database, sales).await,
@@ -149,7 +149,7 @@ fn row_of_view(row: Value) -> Vec<(String, Value)> {
 
 #[tokio::test]
 async fn an_export_says_what_the_views_say() {
-    let (database, history) = (evening(1_000).await, history());
+    let (database, history) = (projected(1_000).await, history());
     assert_exported(database, tables::all(&history)).await;
 }
 
@@ -191,7 +191,7 @@ async fn assert_exported(database: PostgresDatabase, tables: impl IntoIterator<I
 
 #[tokio::test]
 async fn every_table_and_chart_of_the_dashboard_has_rows() {
-    let database = evening(1_000).await;
+    let database = projected(1_000).await;
     let dashboard = include_str!("../../../compose/grafana/dashboards/evening.json");
     let dashboard: Value = serde_json::from_str(dashboard).unwrap();
     let queries = dashboard["panels"].as_array().unwrap().iter().filter_map(|panel| {

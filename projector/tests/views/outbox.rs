@@ -13,7 +13,7 @@ use usher_projector::webhooks::*;
 use crate::every_event::every_event;
 use crate::history::{Fact, PARTITION, batches, records};
 use crate::servers::PostgresDatabase;
-use crate::stage::{Disk, Kept, caught_up, start, until};
+use crate::stage::{Disk, StoredLetters, caught_up, start, until};
 use crate::told::*;
 
 pub(crate) const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
@@ -360,7 +360,7 @@ async fn two_projectors_that_are_killed_write_each_message_once() {
         let log: Arc<dyn Log> = Arc::new(disk);
         let outbox = corner.open(&nowhere()).await;
         let stores: Vec<Arc<dyn Store>> = vec![outbox.clone(), outbox.clone()];
-        let letters = Arc::new(Kept::default());
+        let letters = Arc::new(StoredLetters::default());
         for _ in 0..3 {
             start(&log, stores.clone(), &letters).stop().await;
         }

@@ -20,7 +20,7 @@ use crate::answers::{Questions, assert_same};
 use crate::every_event::every_event;
 use crate::history::{Fact, PARTITION, batches, records};
 use crate::servers::{PostgresCorner, PostgresDatabase, RedisCorner};
-use crate::stage::{Disk, Kept, Trickle, caught_up, start, until};
+use crate::stage::{Disk, StoredLetters, Trickle, caught_up, start, until};
 use crate::told::opening;
 
 /// Where the poison stands among the facts, and so in the log.
@@ -68,7 +68,7 @@ async fn a_stop_and_what_is_done_about_it(
     store: Arc<dyn Store>,
     again: Arc<dyn Store>,
 ) {
-    let letters = Arc::new(Kept::default());
+    let letters = Arc::new(StoredLetters::default());
     let log = log_of(facts, at_once).await;
     let projections = start(&log, vec![Arc::clone(&store)], &letters);
     stopped(&*store).await;
@@ -196,7 +196,7 @@ async fn a_text_with_a_nul_stops_no_view_and_all_show_the_same_in_its_place() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_event_of_a_newer_build_stops_this_process_and_no_newer_one_beside_it() {
     let facts = with_poison(Fact::Newer(opening()));
-    let (log, letters) = (log_of(&facts, 7).await, Arc::new(Kept::default()));
+    let (log, letters) = (log_of(&facts, 7).await, Arc::new(StoredLetters::default()));
     let database = PostgresDatabase::new().await;
     let store: Arc<dyn Store> = Arc::new(PostgresBookings::new(database.pool.clone()));
     let projections = start(&log, vec![Arc::clone(&store)], &letters);

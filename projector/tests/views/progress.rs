@@ -7,7 +7,7 @@ use usher_events::time::Timestamp;
 use usher_log::Log;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::progress::{Kept, Progress, ProgressReader, keep_ends};
+use usher_projector::progress::{Progress, ProgressReader, StoredProgress, keep_ends};
 use usher_projector::store::Store;
 
 use crate::every_event::every_event;
@@ -31,7 +31,7 @@ async fn a_view_that_stands_still_is_behind_the_log_and_not_only_behind_the_othe
     for store in &stores[..2] {
         store.apply(first).await.unwrap();
     }
-    let kept = Kept { queues: redis.queues(), pool: postgres.other_pool() };
+    let kept = StoredProgress { queues: redis.queues(), pool: postgres.other_pool() };
     let known = async || kept.progress(PARTITION).await.unwrap();
     assert!(known().await.iter().all(|progress| progress.end.is_none()), "nobody has looked yet");
 

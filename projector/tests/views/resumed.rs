@@ -11,17 +11,17 @@ use usher_log::Log;
 use usher_log::record::{Offset, StoredRecord};
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::judge::judge;
-use usher_projector::lanes::VERSION;
+use usher_projector::memory_store::VERSION;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 
 use crate::answers::{Questions, assert_same};
 use crate::every_event::every_event;
+use crate::eviction::over;
 use crate::history::{Fact, PARTITION, records};
 use crate::play::{Choice, play, visitor};
-use crate::rested::over;
 use crate::same_answers::{choices, runtime, same_cases};
-use crate::stage::{Disk, Kept, start, until};
+use crate::stage::{Disk, StoredLetters, start, until};
 use crate::told::*;
 
 /// Views of a log, with their snapshots in a directory.
@@ -208,7 +208,7 @@ async fn an_opening_that_is_damaged_in_its_file_is_made_anew_from_the_log() {
     let Views { queues, bookings } = &serving.views;
     let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
     let read: Arc<dyn Log> = log.clone();
-    let projections = start(&read, stores, &Arc::new(Kept::default()));
+    let projections = start(&read, stores, &Arc::new(StoredLetters::default()));
     let ask = async || {
         use usher_projector::{booking::BookingReader, queue::QueueReader};
         let ann = queues.ticket(&opening(), PARTITION, &ANN).await;

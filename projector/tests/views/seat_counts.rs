@@ -16,7 +16,7 @@ use crate::servers::PostgresCorner;
 use crate::told::*;
 
 #[test]
-fn through_any_evening_both_stores_say_how_many_seats_are_in_each_state() {
+fn through_any_opening_both_stores_say_how_many_seats_are_in_each_state() {
     let runtime = runtime();
     let case = |(choices, sizes): (Vec<Choice>, Vec<usize>)| {
         runtime.block_on(async {

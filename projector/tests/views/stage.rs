@@ -183,10 +183,10 @@ impl<S: Store> Store for Disturbed<S> {
 
 /// Keeps dead letters for a test to look at.
 #[derive(Default)]
-pub(crate) struct Kept(pub(crate) Mutex<Vec<DeadLetter>>);
+pub(crate) struct StoredLetters(pub(crate) Mutex<Vec<DeadLetter>>);
 
 #[async_trait]
-impl DeadLetters for Kept {
+impl DeadLetters for StoredLetters {
     async fn put(&self, letter: &DeadLetter) -> Result<(), String> {
         self.0.lock().unwrap().push(letter.clone());
         Ok(())
@@ -194,7 +194,11 @@ impl DeadLetters for Kept {
 }
 
 /// Starts the loops of `stores`.
-pub(crate) fn start(log: &Arc<dyn Log>, stores: Vec<Arc<dyn Store>>, letters: &Arc<Kept>) -> Projections {
+pub(crate) fn start(
+    log: &Arc<dyn Log>,
+    stores: Vec<Arc<dyn Store>>,
+    letters: &Arc<StoredLetters>,
+) -> Projections {
     let letters: Arc<dyn DeadLetters> = letters.clone();
     Projections::start(log, 1, stores, &letters, &Announcer::default())
 }

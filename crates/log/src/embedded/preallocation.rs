@@ -125,7 +125,10 @@ impl Shared {
             }
             let position = self.end.load(Ordering::Acquire);
             if let Err(fault) = self.file.write_all_at(zeros.bytes(), position) {
-                warn!(target: LOG_TARGET, %fault, "log file preallocation failed; appends will be slower, until space runs out");
+                warn!(
+                    target: LOG_TARGET, %fault,
+                    "log file preallocation failed; appends will be slower, until space runs out"
+                );
                 return;
             }
             self.end.store(position + PIECE as u64, Ordering::Release);

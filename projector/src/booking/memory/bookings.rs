@@ -12,12 +12,12 @@ use usher_shelf::{Extent, Fault, Shelf, Shelved};
 use super::super::counts::Counts;
 use super::super::hall::Hall;
 use super::super::{
-    BookingView, Change, HoldView, OPERATED_SHOWN, Operated, Refund, SeatStep, SettlementView,
+    BookingView, Change, HoldView, Refund, STAFF_ACTIONS_SHOWN, SeatStep, SettlementView, StaffAction,
 };
 use super::houses::{House, Houses};
 use super::seats::Seats;
-use crate::lanes::Part;
-use crate::lanes::pieces::Pieces;
+use crate::memory_store::Part;
+use crate::memory_store::cow_map::CowMap;
 
 /// An opening as lists show it.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -51,13 +51,13 @@ pub(crate) struct Bookings {
     pub(super) houses: HashMap<PlanName, Arc<House>>,
     /// Of each showing, in their order.
     seats: Vec<Arc<Seats>>,
-    pub(super) holds: Pieces<HoldId, HoldView>,
-    pub(super) bookings: Pieces<BookingId, BookingView>,
-    pub(super) references: Pieces<String, BookingId>,
-    pub(super) settlements: Pieces<(HoldId, PaymentReference), SettlementView>,
-    pub(super) refunds: Pieces<RefundId, Refund>,
+    pub(super) holds: CowMap<HoldId, HoldView>,
+    pub(super) bookings: CowMap<BookingId, BookingView>,
+    pub(super) references: CowMap<String, BookingId>,
+    pub(super) settlements: CowMap<(HoldId, PaymentReference), SettlementView>,
+    pub(super) refunds: CowMap<RefundId, Refund>,
     /// The newest acts of operators, newest first.
-    pub(super) operated: VecDeque<Operated>,
+    pub(super) operated: VecDeque<StaffAction>,
 }
 
 impl Part for Bookings {
@@ -202,7 +202,7 @@ impl Bookings {
             }
             Change::Operated(act) => {
                 self.operated.push_front(act);
-                self.operated.truncate(OPERATED_SHOWN);
+                self.operated.truncate(STAFF_ACTIONS_SHOWN);
             }
         }
     }

@@ -7,7 +7,7 @@ use usher_events::states::SeatState;
 use super::super::counts::Counts;
 use super::super::hall::Hall;
 use super::super::{SEAT_STEPS_TOLD, SeatStep, SeatView};
-use crate::lanes::pieces::Pieces;
+use crate::memory_store::cow_map::CowMap;
 
 /// A showing's seats. Before one changes they cost nothing, however large the
 /// hall is.
@@ -19,7 +19,7 @@ pub(super) struct Seats {
     /// The version that changed each seat last, likewise.
     versions: Vec<u64>,
     /// What happened to which seats, by the version that it led to.
-    steps: Pieces<u64, Vec<(Vec<SeatId>, SeatStep)>>,
+    steps: CowMap<u64, Vec<(Vec<SeatId>, SeatStep)>>,
 }
 
 impl Seats {
@@ -47,7 +47,7 @@ impl Seats {
         self.version += 1;
         self.versions = vec![self.version; self.states.len()];
         if old.is_none() {
-            self.steps = Pieces::default();
+            self.steps = CowMap::default();
         }
         self.states.iter().copied().collect()
     }

@@ -13,21 +13,21 @@ use crate::answers::id;
 use crate::tables::Fault;
 
 /// How many seats the halls may have that are kept.
-const SEATS_KEPT: usize = 1_000_000;
+const SEATS_CACHED: usize = 1_000_000;
 
 /// Halls by plan, so that a change of two seats does not read a stadium. A
 /// plan never changes. Cheap to clone.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Halls(Arc<Mutex<Kept>>);
+pub(super) struct Halls(Arc<Mutex<Cached>>);
 
 #[derive(Debug, Default)]
-struct Kept {
+struct Cached {
     halls: HashMap<(OpeningId, PlanName), Arc<Hall>>,
     seats: usize,
 }
 
 impl Halls {
-    fn kept(&self) -> MutexGuard<'_, Kept> {
+    fn kept(&self) -> MutexGuard<'_, Cached> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -52,8 +52,8 @@ impl Halls {
     pub(super) fn keep(&self, key: (OpeningId, PlanName), hall: Hall) -> Arc<Hall> {
         let hall = Arc::new(hall);
         let mut kept = self.kept();
-        if kept.seats + hall.seats().len() > SEATS_KEPT {
-            *kept = Kept::default();
+        if kept.seats + hall.seats().len() > SEATS_CACHED {
+            *kept = Cached::default();
         }
         kept.seats += hall.seats().len();
         kept.halls.insert(key, Arc::clone(&hall));

@@ -18,9 +18,9 @@ use uuid::Uuid;
 
 use super::super::counts::Counts;
 use super::super::{
-    BookingReader, BookingView, BookingsAsked, Guests, HoldView, HoldsAsked, OPERATED_SHOWN, Operated,
-    RefundView, RefundsAsked, SEAT_STEPS_TOLD, SeatChanges, SeatCounts, SeatMap, SeatStep, SeatView,
-    SettlementView,
+    BookingReader, BookingView, BookingsAsked, Guests, HoldView, HoldsAsked, RefundView, RefundsAsked,
+    SEAT_STEPS_TOLD, STAFF_ACTIONS_SHOWN, SeatChanges, SeatCounts, SeatMap, SeatStep, SeatView,
+    SettlementView, StaffAction,
 };
 use super::PostgresBookings;
 use super::halls::stored;
@@ -381,17 +381,17 @@ impl BookingReader for PostgresBookings {
         &self,
         opening: &OpeningId,
         partition: Partition,
-    ) -> Result<AsOf<Vec<Operated>>, ViewError> {
+    ) -> Result<AsOf<Vec<StaffAction>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, at_offset, at, by_whom, what, detail FROM operated
              WHERE opening = $2 ORDER BY at_offset DESC LIMIT $3"
         );
-        let shown = i64::try_from(OPERATED_SHOWN).unwrap_or(i64::MAX);
+        let shown = i64::try_from(STAFF_ACTIONS_SHOWN).unwrap_or(i64::MAX);
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(shown);
         decoded(self.rows(query).await?, |mut rows| {
             rows.sort_by_key(|row| std::cmp::Reverse(row.try_get::<i64, _>("at_offset").unwrap_or(0)));
-            let act = |row: &PgRow| -> Result<Operated, sqlx::Error> {
-                Ok(Operated {
+            let act = |row: &PgRow| -> Result<StaffAction, sqlx::Error> {
+                Ok(StaffAction {
                     at: Timestamp(row.try_get("at")?),
                     by: row.try_get("by_whom")?,
                     what: row.try_get("what")?,

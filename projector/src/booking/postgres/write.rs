@@ -7,7 +7,7 @@ use usher_events::states::{BookingState, HoldState};
 use usher_log::record::Offset;
 
 use super::super::rows::{HoldPatch, Rows};
-use super::super::{BookingView, HoldView, Operated, Refund, SettlementView};
+use super::super::{BookingView, HoldView, Refund, SettlementView, StaffAction};
 use super::halls::Halls;
 use super::seats;
 use crate::checkpoints::signed;
@@ -75,7 +75,7 @@ pub(super) async fn all(connection: &mut PgConnection, halls: &Halls, rows: Rows
         add_settlements(connection, &rows.settlements).await?;
     }
     if !rows.operated.is_empty() {
-        add_operated(connection, &rows.operated).await?;
+        add_staff_actions(connection, &rows.operated).await?;
     }
     if let Some((opening, changed)) = &rows.hall {
         seats::change_hall(connection, halls, opening, changed).await?;
@@ -201,9 +201,9 @@ async fn add_settlements(connection: &mut PgConnection, rows: &[SettlementRow]) 
     Ok(())
 }
 
-async fn add_operated(
+async fn add_staff_actions(
     connection: &mut PgConnection,
-    rows: &[(OpeningId, Offset, Operated)],
+    rows: &[(OpeningId, Offset, StaffAction)],
 ) -> Result<(), Fault> {
     let insert = sqlx::query(
         "INSERT INTO operated (opening, at_offset, at, by_whom, what, detail)

@@ -9,7 +9,7 @@ use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
 
 use super::queue::Entry;
-use crate::lanes::pieces::Pieces;
+use crate::memory_store::cow_map::CowMap;
 use crate::store::Deadline;
 
 const TICKET: usize = 32;
@@ -63,7 +63,7 @@ pub(super) mod entries {
     use super::*;
 
     pub(in super::super) fn serialize<S: Serializer>(
-        entries: &Pieces<Ticket, Entry>,
+        entries: &CowMap<Ticket, Entry>,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
         let mut bytes = Vec::with_capacity(entries.len() * ENTRY);
@@ -80,9 +80,9 @@ pub(super) mod entries {
 
     pub(in super::super) fn deserialize<'de, D: Deserializer<'de>>(
         deserializer: D,
-    ) -> Result<Pieces<Ticket, Entry>, D::Error> {
+    ) -> Result<CowMap<Ticket, Entry>, D::Error> {
         let pieces = pieces::<ENTRY, D>(deserializer)?;
-        let mut entries = Pieces::with_capacity(pieces.len());
+        let mut entries = CowMap::with_capacity(pieces.len());
         for piece in giving_way(pieces) {
             let (ticket, entry) = entry(piece).ok_or_else(|| D::Error::custom("it is no ticket"))?;
             entries.insert(ticket, entry);

@@ -15,8 +15,8 @@ use super::super::{HallChanges, OpeningStatus, QueueStep, TicketStep, TicketView
 use super::packed;
 use super::trail::Trail;
 use crate::history::{Stage, Tally};
-use crate::lanes::Part;
-use crate::lanes::pieces::Pieces;
+use crate::memory_store::Part;
+use crate::memory_store::cow_map::CowMap;
 use crate::store::{Deadline, Located};
 
 /// One ticket.
@@ -43,14 +43,14 @@ pub(super) struct Brief {
 pub(super) struct Queue {
     pub(super) brief: Brief,
     #[serde(with = "packed::entries")]
-    tickets: Pieces<Ticket, Entry>,
+    tickets: CowMap<Ticket, Entry>,
     pub(super) present: Ranks,
     #[serde(with = "packed::tickets")]
     pub(super) cohort: Arc<[Ticket]>,
     #[serde(with = "packed::tickets")]
     pub(super) order: Arc<[Ticket]>,
-    moved_from: Pieces<Ticket, Ticket>,
-    moved_to: Pieces<Ticket, Ticket>,
+    moved_from: CowMap<Ticket, Ticket>,
+    moved_to: CowMap<Ticket, Ticket>,
     trail: Trail,
     /// The newest step of what happened to all who wait.
     told_all: u32,

@@ -10,7 +10,7 @@ use usher_log::Partition;
 use usher_log::partition::partition_of;
 
 use super::{
-    EmbeddedOutbox, Kept, MESSAGES, PLACES, RECEIVERS, away, from_json, key, shared, stored, to_json,
+    EmbeddedOutbox, MESSAGES, PLACES, RECEIVERS, StoredMessage, away, from_json, key, shared, stored, to_json,
 };
 use crate::repair::Rewind;
 use crate::store::{Checkpoint, Store, StoreError};
@@ -114,7 +114,7 @@ impl Rewind for EmbeddedOutbox {
 fn insert_messages(transaction: &WriteTransaction, messages: &[Undelivered]) -> Result<(), OutboxError> {
     let mut table = transaction.open_table(MESSAGES).map_err(away)?;
     for Undelivered { receiver, opening, message, dead } in messages {
-        let kept = to_json(&Kept { message: message.clone(), dead: *dead })?;
+        let kept = to_json(&StoredMessage { message: message.clone(), dead: *dead })?;
         table.insert(key(receiver, opening, message.order), kept.as_slice()).map_err(away)?;
     }
     Ok(())
@@ -134,7 +134,7 @@ fn all(transaction: &ReadTransaction) -> Result<Contents, OutboxError> {
         let (key, kept) = entry.map_err(away)?;
         let (receiver, opening, _, _) = key.value();
         let opening = OpeningId::new(opening).map_err(|error| OutboxError::Unavailable(error.to_string()))?;
-        let Kept { message, dead } = from_json(kept.value())?;
+        let StoredMessage { message, dead } = from_json(kept.value())?;
         contents.messages.push(Undelivered { receiver: receiver.to_owned(), opening, message, dead });
     }
     Ok(contents)

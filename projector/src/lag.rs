@@ -20,17 +20,17 @@ const LOOK_EVERY: Duration = Duration::from_secs(1);
 const STILL_AFTER: Duration = Duration::from_secs(15);
 
 /// The standings of all projections of a process.
-pub(crate) type Standings = Arc<Mutex<Vec<Arc<Standing>>>>;
+pub(crate) type LagTrackers = Arc<Mutex<Vec<Arc<LagTracker>>>>;
 
 /// Where one projection of one partition is.
-pub(crate) struct Standing {
+pub(crate) struct LagTracker {
     projection: &'static str,
     partition: Partition,
-    place: Mutex<Place>,
+    progress: Mutex<Progress>,
     reassigned: Notify,
 }
 
-struct Place {
+struct Progress {
     /// Whether this instance projects the partition.
     assigned: bool,
     /// Ends the projection's loop when the partition is revoked.
@@ -49,7 +49,7 @@ struct Place {
     stopped: Option<String>,
 }
 
-impl Place {
+impl Progress {
     fn new(assigned: bool) -> Self {
         let (revoked, moved_at) = (CancellationToken::new(), Instant::now());
         Self {
@@ -77,27 +77,27 @@ impl Place {
 
 /// Adds a projection to `standings`, assigned like the others of its partition.
 pub(crate) fn register(
-    standings: &mut Vec<Arc<Standing>>,
+    trackers: &mut Vec<Arc<LagTracker>>,
     projection: &'static str,
     partition: Partition,
-) -> Arc<Standing> {
-    let standing = Arc::new(Standing::new(projection, partition));
-    let sibling = standings.iter().find(|other| other.partition == partition);
-    standing.place().assigned = sibling.is_none_or(|sibling| sibling.place().assigned);
-    standings.push(Arc::clone(&standing));
-    standing
+) -> Arc<LagTracker> {
+    let tracker = Arc::new(LagTracker::new(projection, partition));
+    let sibling = trackers.iter().find(|other| other.partition == partition);
+    tracker.progress().assigned = sibling.is_none_or(|sibling| sibling.progress().assigned);
+    trackers.push(Arc::clone(&tracker));
+    tracker
 }
 
-impl Standing {
+impl LagTracker {
     fn new(projection: &'static str, partition: Partition) -> Self {
-        Self { projection, partition, place: Mutex::new(Place::new(true)), reassigned: Notify::new() }
+        Self { projection, partition, progress: Mutex::new(Progress::new(true)), reassigned: Notify::new() }
     }
 
     /// Pauses the projection unless its partition is among `partitions`.
     pub(crate) fn assign(&self, partitions: &BTreeSet<Partition>) {
-        let (mut place, assigned) = (self.place(), partitions.contains(&self.partition));
-        if place.assigned != assigned {
-            std::mem::replace(&mut *place, Place::new(assigned)).revoked.cancel();
+        let (mut progress, assigned) = (self.progress(), partitions.contains(&self.partition));
+        if progress.assigned != assigned {
+            std::mem::replace(&mut *progress, Progress::new(assigned)).revoked.cancel();
             self.reassigned.notify_one();
         }
     }
@@ -106,9 +106,9 @@ impl Standing {
     /// cancelled when the partition is revoked, and at shutdown.
     pub(crate) async fn next_assignment(&self, shutdown: &CancellationToken) -> Option<CancellationToken> {
         while !shutdown.is_cancelled() {
-            if let Some(mut place) = self.if_assigned() {
-                place.revoked = shutdown.child_token();
-                return Some(place.revoked.clone());
+            if let Some(mut progress) = self.if_assigned() {
+                progress.revoked = shutdown.child_token();
+                return Some(progress.revoked.clone());
             }
             // Alerts take the maximum over instances, so a stale value would keep them firing.
             for gauge in
@@ -125,38 +125,38 @@ impl Standing {
         [("projection", self.projection.to_owned()), ("partition", self.partition.to_string())]
     }
 
-    fn if_assigned(&self) -> Option<MutexGuard<'_, Place>> {
-        Some(self.place()).filter(|place| place.assigned)
+    fn if_assigned(&self) -> Option<MutexGuard<'_, Progress>> {
+        Some(self.progress()).filter(|progress| progress.assigned)
     }
 
-    fn place(&self) -> MutexGuard<'_, Place> {
-        self.place.lock().unwrap_or_else(PoisonError::into_inner)
+    fn progress(&self) -> MutexGuard<'_, Progress> {
+        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Its checkpoint is there.
     pub(crate) fn is_at(&self, position: Offset) {
-        let mut place = self.place();
-        if place.position != Some(position) {
-            place.position = Some(position);
-            place.moved_at = Instant::now();
-            place.is_looked_at();
+        let mut progress = self.progress();
+        if progress.position != Some(position) {
+            progress.position = Some(position);
+            progress.moved_at = Instant::now();
+            progress.is_looked_at();
         }
     }
 
     /// Nothing is wrong with it.
     pub(crate) fn goes_on(&self) {
-        let mut place = self.place();
-        (place.trouble, place.stopped) = (None, None);
+        let mut progress = self.progress();
+        (progress.trouble, progress.stopped) = (None, None);
     }
 
     /// Something is away, and it tries again.
     pub(crate) fn is_troubled(&self, why: &str) {
-        self.place().trouble = Some(why.to_owned());
+        self.progress().trouble = Some(why.to_owned());
     }
 
     /// It stands still until somebody acts.
     pub(crate) fn is_stopped(&self, why: String) {
-        self.place().stopped = Some(why);
+        self.progress().stopped = Some(why);
     }
 
     /// Why it stands still until somebody acts, if it does.
@@ -173,19 +173,19 @@ impl Standing {
     /// people buy, there is no moment at which all of them have everything, least of all where
     /// another projector moves the same views, and this one sees them only now and then.
     pub(crate) fn has_had_all(&self) -> bool {
-        self.if_assigned().is_none_or(|place| place.had_all)
+        self.if_assigned().is_none_or(|progress| progress.had_all)
     }
 
     /// Why it stands still, though there is something to do.
     pub(crate) fn stands_still(&self) -> Option<String> {
-        let place = self.if_assigned()?;
-        let still = place.moved_at.elapsed();
-        if still < STILL_AFTER || place.lag() == Some(0) || place.stopped.is_some() {
+        let progress = self.if_assigned()?;
+        let still = progress.moved_at.elapsed();
+        if still < STILL_AFTER || progress.lag() == Some(0) || progress.stopped.is_some() {
             return None;
         }
         let Self { projection, partition, .. } = self;
-        let why = place.trouble.as_deref().unwrap_or("neither its store nor the log has answered");
-        let lag = place.lag().map_or_else(String::new, |lag| format!("is {lag} behind the log and "));
+        let why = progress.trouble.as_deref().unwrap_or("neither its store nor the log has answered");
+        let lag = progress.lag().map_or_else(String::new, |lag| format!("is {lag} behind the log and "));
         Some(format!(
             "{projection} of partition {partition} {lag}has not moved for {} s: {why}",
             still.as_secs()
@@ -194,36 +194,36 @@ impl Standing {
 
     /// The log ended at `end`.
     fn log_ends(&self, end: Offset) {
-        let Some(mut place) = self.if_assigned() else { return };
-        place.end = Some(end);
-        place.is_looked_at();
-        let Some(lag) = place.lag() else { return };
+        let Some(mut progress) = self.if_assigned() else { return };
+        progress.end = Some(end);
+        progress.is_looked_at();
+        let Some(lag) = progress.lag() else { return };
         if lag == 0 {
-            place.moved_at = Instant::now();
+            progress.moved_at = Instant::now();
         }
         let labels = self.labels();
         #[allow(clippy::cast_precision_loss, reason = "a gauge")]
         metrics::gauge!("usher_projection_lag", &labels).set(lag as f64);
         metrics::gauge!("usher_projection_still_seconds", &labels)
-            .set(place.moved_at.elapsed().as_secs_f64());
+            .set(progress.moved_at.elapsed().as_secs_f64());
     }
 }
 
 /// Looks where the log ends, and tells each of `standings`, for ever.
-pub(crate) async fn look(log: Arc<dyn Log>, standings: Standings) {
+pub(crate) async fn look(log: Arc<dyn Log>, trackers: LagTrackers) {
     let mut ticks = tokio::time::interval(LOOK_EVERY);
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         ticks.tick().await;
-        let mut assigned = standings.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        assigned.retain(|standing| standing.place().assigned);
-        let partitions: BTreeSet<_> = assigned.iter().map(|standing| standing.partition).collect();
+        let mut assigned = trackers.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        assigned.retain(|tracker| tracker.progress().assigned);
+        let partitions: BTreeSet<_> = assigned.iter().map(|tracker| tracker.partition).collect();
         let ends = join_all(partitions.iter().map(|partition| log.end(*partition))).await;
         let ends: BTreeMap<_, _> = partitions.into_iter().zip(ends).collect();
-        for standing in assigned {
+        for tracker in assigned {
             // Where the log is away, nobody knows whether there is something to do.
-            if let Some(Ok(end)) = ends.get(&standing.partition) {
-                standing.log_ends(*end);
+            if let Some(Ok(end)) = ends.get(&tracker.partition) {
+                tracker.log_ends(*end);
             }
         }
     }
@@ -234,16 +234,16 @@ mod tests {
     use super::*;
 
     /// A projection that moved so long ago.
-    fn standing(ago: Duration) -> Standing {
-        let standing = Standing::new("booking", 3);
-        standing.is_at(10);
-        standing.place().moved_at -= ago;
-        standing
+    fn tracker(ago: Duration) -> LagTracker {
+        let tracker = LagTracker::new("booking", 3);
+        tracker.is_at(10);
+        tracker.progress().moved_at -= ago;
+        tracker
     }
 
     #[test]
     fn who_has_something_to_do_and_does_not_move_stands_still_and_says_why() {
-        let still = standing(STILL_AFTER);
+        let still = tracker(STILL_AFTER);
         still.log_ends(12);
         let said = still.stands_still().unwrap();
         let expected = "booking of partition 3 is 2 behind the log and has not moved for 15 s: ";
@@ -256,14 +256,14 @@ mod tests {
 
     #[test]
     fn a_projection_added_later_leaves_other_instances_partitions_alone() {
-        let mut standings = Vec::new();
-        register(&mut standings, "booking", 3).assign(&BTreeSet::from([2]));
-        assert!(register(&mut standings, "webhooks", 3).if_assigned().is_none());
+        let mut trackers = Vec::new();
+        register(&mut trackers, "booking", 3).assign(&BTreeSet::from([2]));
+        assert!(register(&mut trackers, "webhooks", 3).if_assigned().is_none());
     }
 
     #[test]
     fn who_has_nothing_to_do_does_not_stand_still() {
-        let idle = standing(STILL_AFTER);
+        let idle = tracker(STILL_AFTER);
         idle.log_ends(10);
         assert_eq!((idle.stands_still(), idle.lag()), (None, Some(0)));
         idle.log_ends(11);
@@ -272,7 +272,7 @@ mod tests {
 
     #[test]
     fn who_has_had_the_whole_log_is_caught_up_whatever_has_come_since() {
-        let other_is_faster = standing(Duration::ZERO);
+        let other_is_faster = tracker(Duration::ZERO);
         other_is_faster.log_ends(12);
         assert!(!other_is_faster.has_had_all(), "two are missing");
         other_is_faster.is_at(13);

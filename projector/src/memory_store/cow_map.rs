@@ -15,56 +15,56 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 const FEW: usize = 1_024;
 /// And more in so many: a million tickets are some thousand in each, copied in
 /// some microseconds.
-const PIECES: usize = 256;
+const SHARDS: usize = 256;
 
 /// A map in pieces.
 #[derive(Clone)]
-pub(crate) struct Pieces<K, V> {
-    pieces: Vec<Arc<HashMap<K, V>>>,
+pub(crate) struct CowMap<K, V> {
+    shards: Vec<Arc<HashMap<K, V>>>,
     /// Chooses the piece. Names come from strangers, who do not know it.
     hasher: DefaultHashBuilder,
 }
 
-impl<K, V> Default for Pieces<K, V> {
+impl<K, V> Default for CowMap<K, V> {
     fn default() -> Self {
-        Self { pieces: vec![Arc::default()], hasher: DefaultHashBuilder::default() }
+        Self { shards: vec![Arc::default()], hasher: DefaultHashBuilder::default() }
     }
 }
 
-impl<K: Debug, V: Debug> Debug for Pieces<K, V> {
+impl<K: Debug, V: Debug> Debug for CowMap<K, V> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_map().entries(self.iter()).finish()
     }
 }
 
-impl<K, V> Pieces<K, V> {
+impl<K, V> CowMap<K, V> {
     pub(crate) fn len(&self) -> usize {
-        self.pieces.iter().map(|piece| piece.len()).sum()
+        self.shards.iter().map(|shard| shard.len()).sum()
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
-        self.pieces.iter().flat_map(|piece| piece.iter())
+        self.shards.iter().flat_map(|shard| shard.iter())
     }
 }
 
-impl<K: Clone + Eq + Hash, V: Clone> Pieces<K, V> {
+impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
     /// With room for so many.
     pub(crate) fn with_capacity(capacity: usize) -> Self {
         let mut map = Self::default();
         if capacity > FEW {
             // Some pieces get more than others.
-            let each = capacity / PIECES + capacity / PIECES / 8;
-            map.pieces = (0..PIECES).map(|_| Arc::new(HashMap::with_capacity(each))).collect();
+            let each = capacity / SHARDS + capacity / SHARDS / 8;
+            map.shards = (0..SHARDS).map(|_| Arc::new(HashMap::with_capacity(each))).collect();
         }
         map
     }
 
-    fn piece(&self, key: &K) -> usize {
-        if self.pieces.len() == 1 { 0 } else { (self.hasher.hash_one(key) >> 32) as usize % PIECES }
+    fn shard(&self, key: &K) -> usize {
+        if self.shards.len() == 1 { 0 } else { (self.hasher.hash_one(key) >> 32) as usize % SHARDS }
     }
 
     pub(crate) fn get(&self, key: &K) -> Option<&V> {
-        self.pieces[self.piece(key)].get(key)
+        self.shards[self.shard(key)].get(key)
     }
 
     pub(crate) fn contains_key(&self, key: &K) -> bool {
@@ -72,26 +72,26 @@ impl<K: Clone + Eq + Hash, V: Clone> Pieces<K, V> {
     }
 
     pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let piece = self.piece(key);
-        Arc::make_mut(&mut self.pieces[piece]).get_mut(key)
+        let shard = self.shard(key);
+        Arc::make_mut(&mut self.shards[shard]).get_mut(key)
     }
 
     pub(crate) fn insert(&mut self, key: K, value: V) {
-        if self.pieces.len() == 1 && self.pieces[0].len() == FEW {
+        if self.shards.len() == 1 && self.shards[0].len() == FEW {
             let few = std::mem::replace(self, Self::with_capacity(FEW + 1));
             few.iter().for_each(|(key, value)| self.insert(key.clone(), value.clone()));
         }
-        let piece = self.piece(&key);
-        Arc::make_mut(&mut self.pieces[piece]).insert(key, value);
+        let shard = self.shard(&key);
+        Arc::make_mut(&mut self.shards[shard]).insert(key, value);
     }
 
     pub(crate) fn remove(&mut self, key: &K) {
-        let piece = self.piece(key);
-        Arc::make_mut(&mut self.pieces[piece]).remove(key);
+        let shard = self.shard(key);
+        Arc::make_mut(&mut self.shards[shard]).remove(key);
     }
 }
 
-impl<K: Serialize, V: Serialize> Serialize for Pieces<K, V> {
+impl<K: Serialize, V: Serialize> Serialize for CowMap<K, V> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut pairs = serializer.serialize_seq(Some(self.len()))?;
         self.iter().try_for_each(|pair| pairs.serialize_element(&pair))?;
@@ -99,7 +99,7 @@ impl<K: Serialize, V: Serialize> Serialize for Pieces<K, V> {
     }
 }
 
-impl<'de, K, V> Deserialize<'de> for Pieces<K, V>
+impl<'de, K, V> Deserialize<'de> for CowMap<K, V>
 where
     K: Clone + Eq + Hash + Deserialize<'de>,
     V: Clone + Deserialize<'de>,
@@ -111,12 +111,12 @@ where
             K: Clone + Eq + Hash + Deserialize<'de>,
             V: Clone + Deserialize<'de>,
         {
-            type Value = Pieces<K, V>;
+            type Value = CowMap<K, V>;
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str("pairs of keys and values")
             }
             fn visit_seq<A: SeqAccess<'de>>(self, mut pairs: A) -> Result<Self::Value, A::Error> {
-                let mut map = Pieces::with_capacity(pairs.size_hint().unwrap_or(0));
+                let mut map = CowMap::with_capacity(pairs.size_hint().unwrap_or(0));
                 while let Some((key, value)) = pairs.next_element()? {
                     map.insert(key, value);
                 }
@@ -135,7 +135,7 @@ mod tests {
 
     use super::*;
 
-    fn sorted(map: &Pieces<u16, u8>) -> BTreeMap<u16, u8> {
+    fn sorted(map: &CowMap<u16, u8>) -> BTreeMap<u16, u8> {
         map.iter().map(|(key, value)| (*key, *value)).collect()
     }
 
@@ -147,7 +147,7 @@ mod tests {
             before in prop::collection::vec((0u16..4_000, any::<u8>()), 0..3_000),
             after in prop::collection::vec((0u16..4_000, any::<Option<u8>>()), 0..500),
         ) {
-            let (mut map, mut expected) = (Pieces::default(), BTreeMap::new());
+            let (mut map, mut expected) = (CowMap::default(), BTreeMap::new());
             for (key, value) in before {
                 map.insert(key, value);
                 expected.insert(key, value);

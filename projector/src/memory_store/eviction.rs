@@ -9,34 +9,37 @@ use tokio_util::sync::CancellationToken;
 use tracing::warn;
 use usher_shelf::{Fault, Shelf};
 
-use super::{Lanes, Part};
+use super::{MemoryStore, Part};
 use crate::booking::memory::MemoryBookings;
 use crate::queue::memory::MemoryQueues;
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_projector::lanes::rest";
 
 /// How often to look which openings were not needed.
 const LOOK_EVERY: Duration = Duration::from_secs(60);
 
-impl<P: Part> Lanes<P> {
+impl<P: Part> MemoryStore<P> {
     /// Puts those openings on `shelf` that are over and were not needed since
     /// the last look. Blocks; who asks or writes does not wait.
-    pub(crate) fn rest(&self, shelf: &Shelf) -> Result<(), Fault> {
-        for lane in self.lanes.iter() {
+    pub(crate) fn evict(&self, shelf: &Shelf) -> Result<(), Fault> {
+        for state in self.partitions.iter() {
             let found: Vec<_> = {
-                let lane = lane.read().unwrap_or_else(PoisonError::into_inner);
-                let over = lane.openings.iter().filter(|(opening, _)| !lane.current.contains(*opening));
-                over.filter_map(|(opening, kept)| Some((opening.clone(), kept.look()?))).collect()
+                let state = state.read().unwrap_or_else(PoisonError::into_inner);
+                let over = state.openings.iter().filter(|(opening, _)| !state.current.contains(*opening));
+                over.filter_map(|(opening, stored)| Some((opening.clone(), stored.look()?))).collect()
             };
             for (opening, (part, shelved)) in found {
                 let shelved = match shelved {
                     Some(shelved) => shelved,
                     None => part.put(shelf, &self.common)?,
                 };
-                let mut lane = lane.write().unwrap_or_else(PoisonError::into_inner);
-                if let Some(kept) = lane.openings.get_mut(&opening) {
-                    kept.rest(&part, shelved);
+                let mut state = state.write().unwrap_or_else(PoisonError::into_inner);
+                if let Some(stored) = state.openings.get_mut(&opening) {
+                    stored.evict(&part, shelved);
                 }
                 // What is large is let go of when nobody waits for it.
-                drop(lane);
+                drop(state);
             }
         }
         Ok(())
@@ -57,14 +60,17 @@ pub async fn look_after(
     let (mut shelf, mut told) = (None, false);
     while stop.run_until_cancelled(looks.tick()).await.is_some() {
         let looked = async {
-            shelf = Some(rest(&queues, &bookings, shelf.take(), &directory).await?);
+            shelf = Some(evict(&queues, &bookings, shelf.take(), &directory).await?);
             queues.look().await?;
             bookings.look().await
         };
         match looked.await {
             Ok(()) => told = false,
             Err(fault) if !told => {
-                warn!(directory = %directory.display(), %fault, "cannot evict views to disk; keeping them in memory");
+                warn!(
+                    target: LOG_TARGET, directory = %directory.display(), %fault,
+                    "cannot evict views to disk; keeping them in memory"
+                );
                 told = true;
             }
             Err(_) => {}
@@ -72,14 +78,14 @@ pub async fn look_after(
     }
 }
 
-async fn rest(
+async fn evict(
     queues: &MemoryQueues,
     bookings: &MemoryBookings,
     shelf: Option<Shelf>,
     directory: &Path,
 ) -> Result<Shelf, Fault> {
     let (queues, bookings, directory) = (queues.clone(), bookings.clone(), directory.to_owned());
-    let resting = tokio::task::spawn_blocking(move || {
+    let evicting = tokio::task::spawn_blocking(move || {
         let shelf = match shelf {
             Some(shelf) => shelf,
             None => {
@@ -87,17 +93,20 @@ async fn rest(
                 Shelf::passing(&directory)?
             }
         };
-        queues.rest(&shelf)?;
-        bookings.rest(&shelf)?;
+        queues.evict(&shelf)?;
+        bookings.evict(&shelf)?;
         Ok(shelf)
     });
-    resting.await.map_err(std::io::Error::other)?
+    evicting.await.map_err(std::io::Error::other)?
 }
 
 /// Takes the last snapshots of views that nobody changes any more.
 pub async fn end(queues: &MemoryQueues, bookings: &MemoryBookings) {
     let (queues, bookings) = tokio::join!(queues.end(), bookings.end());
     if let Err(fault) = queues.and(bookings) {
-        warn!(%fault, "failed to write a snapshot; the next start will replay more of the log");
+        warn!(
+            target: LOG_TARGET, %fault,
+            "failed to write a snapshot; the next start will replay more of the log"
+        );
     }
 }

@@ -8,7 +8,7 @@ use usher_events::event::Event;
 use usher_events::ids::{ShowingId, Ticket};
 use usher_events::time::Timestamp;
 
-use crate::lanes::pieces::Pieces;
+use crate::memory_store::cow_map::CowMap;
 
 /// How far a place in line got.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -33,7 +33,7 @@ impl Stage {
 
 /// How an opening went so far.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Course {
+pub struct OpeningFunnel {
     /// How many places reached each of [`Stage::ALL`].
     pub funnel: [u64; 5],
     /// Refused commands by reason.
@@ -45,9 +45,9 @@ pub struct Course {
 /// The course of an opening in memory.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Tally {
-    pub(crate) course: Course,
+    pub(crate) course: OpeningFunnel,
     /// Of those who were admitted: the crowd that only waits costs nothing.
-    stages: Pieces<Ticket, Stage>,
+    stages: CowMap<Ticket, Stage>,
 }
 
 impl Tally {

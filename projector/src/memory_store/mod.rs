@@ -3,11 +3,11 @@
 //! An opening that is over leaves memory when nobody needs it, but for
 //! the little that lists show. Who asks for more has it read back.
 
-mod kept;
-pub(crate) mod pieces;
-mod rest;
+pub(crate) mod cow_map;
+mod eviction;
 mod snapshot;
 mod steps;
+mod stored;
 
 use std::collections::{BTreeSet, HashMap};
 use std::fmt::Debug;
@@ -22,15 +22,18 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_shelf::{Fault, Shelf, Shelved};
 
-pub use self::rest::{end, look_after};
+pub use self::eviction::{end, look_after};
 pub use self::snapshot::VERSION;
 
-use self::kept::Kept;
 use self::snapshot::Taken;
 pub(crate) use self::snapshot::{Snapshots, When};
+use self::stored::Stored;
 use crate::queue::is_current_after;
 use crate::stops::Stops;
 use crate::store::{AsOf, Checkpoint, StoreError, ViewError};
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_projector::lanes";
 
 /// What a view keeps of one opening. Copies share what is large.
 pub(crate) trait Part: Debug + Clone + Serialize + DeserializeOwned + Send + Sync + 'static {
@@ -71,10 +74,10 @@ pub(crate) trait Part: Debug + Clone + Serialize + DeserializeOwned + Send + Syn
 
 /// One partition of a view.
 #[derive(Debug)]
-pub(crate) struct Lane<P: Part> {
+pub(crate) struct PartitionState<P: Part> {
     pub(crate) checkpoint: Checkpoint,
     pub(crate) stops: Stops,
-    openings: HashMap<OpeningId, Kept<P>>,
+    openings: HashMap<OpeningId, Stored<P>>,
     /// Those that are on or to come.
     current: BTreeSet<OpeningId>,
     /// Where a view stood that is made anew: before, it has no answers.
@@ -82,7 +85,7 @@ pub(crate) struct Lane<P: Part> {
     taken: Taken,
 }
 
-impl<P: Part> Default for Lane<P> {
+impl<P: Part> Default for PartitionState<P> {
     fn default() -> Self {
         Self {
             checkpoint: Checkpoint::default(),
@@ -95,7 +98,7 @@ impl<P: Part> Default for Lane<P> {
     }
 }
 
-impl<P: Part> Lane<P> {
+impl<P: Part> PartitionState<P> {
     /// What is kept of an opening, to change it; none when there is no such
     /// opening, or it has to be woken first.
     pub(crate) fn part(&mut self, opening: &OpeningId) -> Option<&mut P> {
@@ -103,7 +106,7 @@ impl<P: Part> Lane<P> {
     }
 
     pub(crate) fn add(&mut self, opening: OpeningId, part: P) {
-        self.openings.insert(opening, Kept::new(part));
+        self.openings.insert(opening, Stored::new(part));
     }
 
     /// The same of a view that needs to know nothing of an opening before.
@@ -118,8 +121,8 @@ impl<P: Part> Lane<P> {
     }
 
     /// Whether an opening has to be woken before it changes.
-    pub(crate) fn rests(&self, opening: &OpeningId) -> bool {
-        self.openings.get(opening).is_some_and(|kept| kept.part().is_none())
+    pub(crate) fn is_evicted(&self, opening: &OpeningId) -> bool {
+        self.openings.get(opening).is_some_and(|stored| stored.part().is_none())
     }
 
     /// Notes whether an opening is on or to come after `event`.
@@ -138,18 +141,18 @@ impl<P: Part> Lane<P> {
 
 /// All partitions of a view. Cheap to clone.
 #[derive(Debug)]
-pub(crate) struct Lanes<P: Part> {
-    lanes: Arc<Vec<RwLock<Lane<P>>>>,
+pub(crate) struct MemoryStore<P: Part> {
+    partitions: Arc<Vec<RwLock<PartitionState<P>>>>,
     pub(crate) common: Arc<P::Common>,
     /// One opening after the other is read back, however many are asked for.
     turn: Arc<tokio::sync::Mutex<()>>,
     snapshots: Option<Snapshots>,
 }
 
-impl<P: Part> Clone for Lanes<P> {
+impl<P: Part> Clone for MemoryStore<P> {
     fn clone(&self) -> Self {
         Self {
-            lanes: Arc::clone(&self.lanes),
+            partitions: Arc::clone(&self.partitions),
             common: Arc::clone(&self.common),
             turn: Arc::clone(&self.turn),
             snapshots: self.snapshots.clone(),
@@ -161,51 +164,55 @@ fn unreadable<P: Part>(reason: impl ToString) -> ViewError {
     ViewError { view: P::VIEW, reason: reason.to_string() }
 }
 
-impl<P: Part> Lanes<P> {
+impl<P: Part> MemoryStore<P> {
     /// Empty ones, which begin with their snapshots, where there are some.
     pub(crate) fn new(partitions: u32, snapshots: Option<Snapshots>) -> Self {
-        let lanes = (0..partitions).map(|_| RwLock::default()).collect();
-        Self { lanes: Arc::new(lanes), common: Arc::default(), turn: Arc::default(), snapshots }
+        let partitions = (0..partitions).map(|_| RwLock::default()).collect();
+        Self { partitions: Arc::new(partitions), common: Arc::default(), turn: Arc::default(), snapshots }
     }
 
-    fn lane(&self, partition: Partition) -> Result<&RwLock<Lane<P>>, ViewError> {
+    fn state(&self, partition: Partition) -> Result<&RwLock<PartitionState<P>>, ViewError> {
         let missing = || unreadable::<P>(format!("there is no partition {partition}"));
-        self.lanes.get(partition as usize).ok_or_else(missing)
+        self.partitions.get(partition as usize).ok_or_else(missing)
     }
 
-    fn read<T>(&self, partition: Partition, read: impl FnOnce(&Lane<P>) -> T) -> Result<T, ViewError> {
-        Ok(read(&self.lane(partition)?.read().unwrap_or_else(PoisonError::into_inner)))
+    fn read<T>(
+        &self,
+        partition: Partition,
+        read: impl FnOnce(&PartitionState<P>) -> T,
+    ) -> Result<T, ViewError> {
+        Ok(read(&self.state(partition)?.read().unwrap_or_else(PoisonError::into_inner)))
     }
 
     pub(crate) fn write<T>(
         &self,
         partition: Partition,
-        write: impl FnOnce(&mut Lane<P>) -> Result<T, StoreError>,
+        write: impl FnOnce(&mut PartitionState<P>) -> Result<T, StoreError>,
     ) -> Result<T, StoreError> {
-        let lane = self.lane(partition).map_err(|error| StoreError::Unavailable(error.reason))?;
-        write(&mut lane.write().unwrap_or_else(PoisonError::into_inner))
+        let state = self.state(partition).map_err(|error| StoreError::Unavailable(error.reason))?;
+        write(&mut state.write().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// How far `partition` is.
     pub(crate) fn reached(&self, partition: Partition) -> Result<Checkpoint, ViewError> {
-        self.read(partition, |lane| lane.checkpoint)
+        self.read(partition, |state| state.checkpoint)
     }
 
     /// The openings of `partition` that are on or to come, in order.
     pub(crate) fn current(&self, partition: Partition) -> Result<AsOf<Vec<OpeningId>>, ViewError> {
-        self.read(partition, |lane| {
-            lane.whole()?;
-            Ok(lane.as_of(lane.current.iter().cloned().collect()))
+        self.read(partition, |state| {
+            state.whole()?;
+            Ok(state.as_of(state.current.iter().cloned().collect()))
         })?
     }
 
     /// All openings, in order.
     pub(crate) fn openings(&self) -> Result<Vec<OpeningId>, ViewError> {
         let mut openings = Vec::new();
-        for lane in self.lanes.iter() {
-            let lane = lane.read().unwrap_or_else(PoisonError::into_inner);
-            lane.whole()?;
-            openings.extend(lane.openings.keys().cloned());
+        for state in self.partitions.iter() {
+            let state = state.read().unwrap_or_else(PoisonError::into_inner);
+            state.whole()?;
+            openings.extend(state.openings.keys().cloned());
         }
         openings.sort_unstable();
         Ok(openings)
@@ -213,22 +220,23 @@ impl<P: Part> Lanes<P> {
 
     /// How many openings are in memory whole.
     pub(crate) fn awake(&self) -> usize {
-        let lanes = self.lanes.iter().map(|lane| lane.read().unwrap_or_else(PoisonError::into_inner));
-        lanes.map(|lane| lane.openings.values().filter(|kept| kept.part().is_some()).count()).sum()
+        let partitions =
+            self.partitions.iter().map(|state| state.read().unwrap_or_else(PoisonError::into_inner));
+        partitions.map(|state| state.openings.values().filter(|stored| stored.part().is_some()).count()).sum()
     }
 
     /// Where an opening is, for who does not know.
     pub(crate) fn find(&self, opening: &OpeningId) -> Option<Partition> {
         let has = |partition: &Partition| {
-            self.read(*partition, |lane| lane.openings.contains_key(opening)).unwrap_or(false)
+            self.read(*partition, |state| state.openings.contains_key(opening)).unwrap_or(false)
         };
-        (0u32..).take(self.lanes.len()).find(has)
+        (0u32..).take(self.partitions.len()).find(has)
     }
 
     /// An opening as it is now, to look at for long; none when it is not in
     /// memory.
     pub(crate) fn copy(&self, opening: &OpeningId, partition: Partition) -> Option<Arc<P>> {
-        self.read(partition, |lane| lane.openings.get(opening).and_then(Kept::part).cloned()).ok()?
+        self.read(partition, |state| state.openings.get(opening).and_then(Stored::part).cloned()).ok()?
     }
 
     /// Reads what lists show of an opening.
@@ -238,9 +246,9 @@ impl<P: Part> Lanes<P> {
         partition: Partition,
         read: impl FnOnce(Option<&P::Brief>) -> T,
     ) -> Result<AsOf<T>, ViewError> {
-        self.read(partition, |lane| {
-            lane.whole()?;
-            Ok(lane.as_of(read(lane.openings.get(opening).map(Kept::brief))))
+        self.read(partition, |state| {
+            state.whole()?;
+            Ok(state.as_of(read(state.openings.get(opening).map(Stored::brief))))
         })?
     }
 
@@ -253,34 +261,34 @@ impl<P: Part> Lanes<P> {
     ) -> Result<AsOf<T>, ViewError> {
         loop {
             self.wake(opening, partition).await?;
-            let lane = self.lane(partition)?.read().unwrap_or_else(PoisonError::into_inner);
-            lane.whole()?;
-            let kept = lane.openings.get(opening);
-            let part = kept.and_then(Kept::ask);
+            let state = self.state(partition)?.read().unwrap_or_else(PoisonError::into_inner);
+            state.whole()?;
+            let stored = state.openings.get(opening);
+            let part = stored.and_then(Stored::ask);
             // Who is that slow finds it resting again.
-            if kept.is_some() == part.is_some() {
-                return Ok(lane.as_of(read(part.map(Arc::as_ref))));
+            if stored.is_some() == part.is_some() {
+                return Ok(state.as_of(read(part.map(Arc::as_ref))));
             }
         }
     }
 
     /// Has an opening in memory again, if it rests.
     pub(crate) async fn wake(&self, opening: &OpeningId, partition: Partition) -> Result<(), ViewError> {
-        if !self.read(partition, |lane| lane.rests(opening))? {
+        if !self.read(partition, |state| state.is_evicted(opening))? {
             return Ok(());
         }
         let turn = Arc::clone(&self.turn).lock_owned().await;
-        let (lanes, opening) = (self.clone(), opening.clone());
+        let (store, opening) = (self.clone(), opening.clone());
         // Whoever asked may go: what is begun is of use to the next one.
         let reading = tokio::task::spawn_blocking(move || {
             let _turn = turn;
-            lanes.read_back(&opening, partition)
+            store.read_back(&opening, partition)
         });
         reading.await.map_err(unreadable::<P>)?
     }
 
     fn read_back(&self, opening: &OpeningId, partition: Partition) -> Result<(), ViewError> {
-        let shelved = self.read(partition, |lane| lane.openings.get(opening).and_then(Kept::shelved))?;
+        let shelved = self.read(partition, |state| state.openings.get(opening).and_then(Stored::shelved))?;
         let Some(shelved) = shelved else { return Ok(()) };
         let part = match P::get(&shelved, &self.common) {
             Ok(part) => part,
@@ -289,9 +297,9 @@ impl<P: Part> Lanes<P> {
                 return Err(unreadable::<P>(fault));
             }
         };
-        let mut lane = self.lane(partition)?.write().unwrap_or_else(PoisonError::into_inner);
-        if let Some(kept) = lane.openings.get_mut(opening) {
-            kept.wake(part, &shelved);
+        let mut state = self.state(partition)?.write().unwrap_or_else(PoisonError::into_inner);
+        if let Some(stored) = state.openings.get_mut(opening) {
+            stored.wake(part, &shelved);
         }
         Ok(())
     }
@@ -299,15 +307,18 @@ impl<P: Part> Lanes<P> {
     /// Something of a partition was in a file, and cannot be read: its projection
     /// finds it empty, and reads the log again.
     fn begin_anew(&self, partition: Partition, fault: &Fault) -> Result<(), ViewError> {
-        warn!(view = P::VIEW, partition, %fault, "failed to reload an evicted opening; replaying the log");
-        let mut lane = self.lane(partition)?.write().unwrap_or_else(PoisonError::into_inner);
-        let stood = lane.checkpoint.position.max(lane.stood);
-        *lane = Lane { stood, ..Lane::default() };
+        warn!(
+            target: LOG_TARGET, view = P::VIEW, partition, %fault,
+            "failed to reload an evicted opening; replaying the log"
+        );
+        let mut state = self.state(partition)?.write().unwrap_or_else(PoisonError::into_inner);
+        let stood = state.checkpoint.position.max(state.stood);
+        *state = PartitionState { stood, ..PartitionState::default() };
         Ok(())
     }
 }
 
-impl<P: Part> Lane<P> {
+impl<P: Part> PartitionState<P> {
     /// Refuses while the view is made anew: what is missing would seem never to
     /// have been.
     fn whole(&self) -> Result<(), ViewError> {

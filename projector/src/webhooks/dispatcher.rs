@@ -24,6 +24,9 @@ use super::outbox::{Failure, Line, Outbox, OutboxError, in_time};
 use super::receiver::Receiver;
 use crate::booking::SeatNames;
 
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_projector::webhooks::courier";
+
 /// How often to look whether there is something to send.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
 /// The most messages of one line before others have their turn.
@@ -37,7 +40,7 @@ const FAULT_CHARS: usize = 300;
 
 /// How messages are sent.
 #[derive(Debug, Clone, Copy)]
-pub struct Manner {
+pub struct RetryPolicy {
     /// How long an attempt may take.
     pub timeout: Duration,
     /// How many lines of a receiver are told at once.
@@ -55,7 +58,7 @@ pub struct Manner {
     pub stop_when_gone: bool,
 }
 
-impl Default for Manner {
+impl Default for RetryPolicy {
     fn default() -> Self {
         Self {
             timeout: Duration::from_secs(10),
@@ -70,12 +73,12 @@ impl Default for Manner {
 }
 
 /// Tells one receiver.
-pub struct Courier {
+pub struct Dispatcher {
     outbox: Arc<dyn Outbox>,
     receivers: Arc<Vec<Receiver>>,
     /// Which of them.
     index: usize,
-    manner: Manner,
+    policy: RetryPolicy,
     /// Who knows what people call seats.
     names: Option<Arc<SeatNames>>,
     client: Client<HttpsConnector<HttpConnector>, Full<Bytes>>,
@@ -109,7 +112,7 @@ impl Fault {
     }
 }
 
-impl Courier {
+impl Dispatcher {
     /// A courier for each of `receivers`.
     ///
     /// # Errors
@@ -117,21 +120,21 @@ impl Courier {
     pub fn for_all(
         outbox: &Arc<dyn Outbox>,
         receivers: &Arc<Vec<Receiver>>,
-        manner: Manner,
+        policy: RetryPolicy,
     ) -> Result<Vec<Self>, rustls::Error> {
         let tls = HttpsConnectorBuilder::new().with_tls_config(trust::tls()?);
         let client = Client::builder(TokioExecutor::new()).build(tls.https_or_http().enable_http1().build());
-        let courier = |index| Self {
+        let dispatcher = |index| Self {
             outbox: Arc::clone(outbox),
             receivers: Arc::clone(receivers),
             index,
-            manner,
+            policy,
             names: None,
             client: client.clone(),
             is_away: AtomicBool::new(false),
             is_gone: AtomicBool::new(false),
         };
-        Ok((0..receivers.len()).map(courier).collect())
+        Ok((0..receivers.len()).map(dispatcher).collect())
     }
 
     /// The same, with what people call the seats that it tells of.
@@ -145,32 +148,32 @@ impl Courier {
     }
 
     fn lease(&self) -> Duration {
-        self.manner.timeout + LEASE_BEYOND
+        self.policy.timeout + LEASE_BEYOND
     }
 
     /// Sends what waits, and what will, until told to stop; an attempt under
     /// way is finished first.
     pub async fn run(self, stop: CancellationToken) {
-        let courier = Arc::new(self);
+        let dispatcher = Arc::new(self);
         let mut lines = JoinSet::new();
         let mut is_outbox_away = false;
         while !stop.is_cancelled() {
-            if courier.manner.stop_when_gone && courier.is_gone.load(Ordering::Relaxed) {
+            if dispatcher.policy.stop_when_gone && dispatcher.is_gone.load(Ordering::Relaxed) {
                 // What waits stays, for whoever comes in its place.
                 stop.cancelled().await;
                 break;
             }
-            let room = courier.manner.lines - lines.len();
-            let name = &courier.receiver().name;
-            let taken = in_time(courier.outbox.take(name, room, courier.lease())).await;
+            let capacity = dispatcher.policy.lines - lines.len();
+            let name = &dispatcher.receiver().name;
+            let taken = in_time(dispatcher.outbox.take(name, capacity, dispatcher.lease())).await;
             if let Err(error) = &taken
                 && !is_outbox_away
             {
-                warn!(receiver = name, %error, "cannot dispatch webhooks; retrying");
+                warn!(target: LOG_TARGET, receiver = name, %error, "cannot dispatch webhooks; retrying");
             }
             is_outbox_away = taken.is_err();
             for line in taken.unwrap_or_default() {
-                lines.spawn(Arc::clone(&courier).tell(line, stop.clone()));
+                lines.spawn(Arc::clone(&dispatcher).tell(line, stop.clone()));
             }
             tokio::select! {
                 () = stop.cancelled() => {}
@@ -187,7 +190,10 @@ impl Courier {
             Ok(()) | Err(OutboxError::Lost) => {}
             // What was sent and not kept is sent again when the lease is over.
             Err(error) => {
-                warn!(receiver = line.receiver, opening = %line.opening, %error, "failed to store a webhook's state")
+                warn!(
+                    target: LOG_TARGET, receiver = line.receiver, opening = %line.opening, %error,
+                    "failed to store a webhook's state"
+                )
             }
         }
     }
@@ -199,16 +205,16 @@ impl Courier {
             }
             if let Some(names) = &self.names {
                 let Some(body) =
-                    naming::named(names, &line.opening, &message, self.manner.names_within).await
+                    naming::named(names, &line.opening, &message, self.policy.names_within).await
                 else {
                     tokio::time::sleep(naming::ASK_AGAIN).await;
                     break;
                 };
                 message.body = body;
             }
-            let sent = tokio::time::timeout(self.manner.timeout, self.send(&message)).await;
+            let sent = tokio::time::timeout(self.policy.timeout, self.send(&message)).await;
             let sent = sent.unwrap_or_else(|_| {
-                Err(Fault::away(format_args!("no answer within {:?}", self.manner.timeout)))
+                Err(Fault::away(format_args!("no answer within {:?}", self.policy.timeout)))
             });
             let Err(fault) = sent else {
                 self.is_there();
@@ -219,7 +225,7 @@ impl Courier {
             self.count("usher_webhooks_failed_total");
             if fault.gone {
                 self.leaves(line);
-                if self.manner.stop_when_gone {
+                if self.policy.stop_when_gone {
                     let again_in = self.again_in(&message, &fault);
                     return in_time(self.outbox.failed(line, &message, &fault.failure, again_in)).await;
                 }
@@ -232,7 +238,10 @@ impl Courier {
             in_time(self.outbox.bury(line, &message, &fault.failure, self.lease())).await?;
             self.count("usher_webhooks_dead_total");
             let (receiver, id, fault) = (&line.receiver, &message.id, &fault.failure.fault);
-            error!(receiver, opening = %line.opening, id, fault, "dead-lettered a webhook; an operator can redrive it");
+            error!(
+                target: LOG_TARGET, receiver, opening = %line.opening, id, fault,
+                "dead-lettered a webhook; an operator can redrive it"
+            );
         }
         in_time(self.outbox.give_back(line)).await
     }
@@ -251,7 +260,7 @@ impl Courier {
         let answer = self.client.request(request).await.map_err(|error| Fault::away(causes(&error)))?;
         let status = answer.status();
         let after = answer.headers().get(header::RETRY_AFTER).and_then(|after| after.to_str().ok());
-        let not_before = after.and_then(wait).unwrap_or_default().min(self.manner.back_off.1);
+        let not_before = after.and_then(wait).unwrap_or_default().min(self.policy.back_off.1);
         // Its status has said all; a connection whose answer was read serves again.
         drop(Limited::new(answer.into_body(), ANSWER_BYTES).collect().await);
         if status.is_success() { Ok(()) } else { Err(Fault::answered(status, not_before)) }
@@ -260,13 +269,13 @@ impl Courier {
     /// Whether a message is not sent again.
     fn is_lost(&self, message: &Message, fault: &Fault) -> bool {
         let waited = Timestamp::now().0.saturating_sub(message.since.0);
-        let refused = fault.failure.refused && message.refusals + 1 >= self.manner.refusals;
-        refused || u128::try_from(waited).is_ok_and(|waited| waited >= self.manner.give_up_after.as_millis())
+        let refused = fault.failure.refused && message.refusals + 1 >= self.policy.refusals;
+        refused || u128::try_from(waited).is_ok_and(|waited| waited >= self.policy.give_up_after.as_millis())
     }
 
     /// When to send a message again that was sent in vain.
     fn again_in(&self, message: &Message, fault: &Fault) -> Duration {
-        let (first, most) = self.manner.back_off;
+        let (first, most) = self.policy.back_off;
         let doubled = first.saturating_mul(1 << message.attempts.min(20));
         let jittered = doubled.min(most).mul_f64(rand::rng().random_range(0.75..1.25));
         jittered.max(fault.not_before)
@@ -281,7 +290,7 @@ impl Courier {
             metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(0.0);
         }
         if self.is_away.swap(false, Ordering::Relaxed) {
-            info!(receiver = self.receiver().name, "the webhook receiver has recovered");
+            info!(target: LOG_TARGET, receiver = self.receiver().name, "the webhook receiver has recovered");
         }
     }
 
@@ -289,18 +298,24 @@ impl Courier {
     fn leaves(&self, line: &Line) {
         metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(1.0);
         if !self.is_gone.swap(true, Ordering::Relaxed) {
-            let what_to_do = match self.manner.stop_when_gone {
+            let what_to_do = match self.policy.stop_when_gone {
                 true => "it is sent nothing more until usher starts again: take it out, or give it a new url",
                 false => "what it refuses becomes dead letters: take it out, or give it a new url",
             };
-            error!(receiver = line.receiver, what_to_do, "the webhook receiver responded with 410 Gone");
+            error!(
+                target: LOG_TARGET, receiver = line.receiver, what_to_do,
+                "the webhook receiver responded with 410 Gone"
+            );
         }
     }
 
     fn is_not_there(&self, line: &Line, message: &Message, fault: &Fault) {
         if !self.is_away.swap(true, Ordering::Relaxed) {
             let (receiver, id, fault) = (&line.receiver, &message.id, &fault.failure.fault);
-            warn!(receiver, opening = %line.opening, id, fault, "webhook delivery failed; retrying");
+            warn!(
+                target: LOG_TARGET, receiver, opening = %line.opening, id, fault,
+                "webhook delivery failed; retrying"
+            );
         }
     }
 }

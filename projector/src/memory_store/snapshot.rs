@@ -15,10 +15,13 @@ use usher_log::tenure::Stamp;
 use usher_log::{Log, Partition, ReadError};
 use usher_shelf::{Fault, Shelf, Shelved, snapshot};
 
-use super::kept::Kept;
-use super::{Lane, Lanes, Part};
+use super::stored::Stored;
+use super::{MemoryStore, Part, PartitionState};
 use crate::stops::Stops;
 use crate::store::{Checkpoint, StoreError};
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_projector::lanes::snapshot";
 
 /// Goes up when the views make something else of a log, or write it otherwise:
 /// what another number made is not used.
@@ -102,17 +105,17 @@ enum Known<P: Part> {
 }
 
 impl<P: Part> Moment<P> {
-    fn of(lane: &Lane<P>) -> Self {
-        let known = |(opening, kept): (&OpeningId, &Kept<P>)| {
-            let known = match (kept.part(), kept.written()) {
+    fn of(state: &PartitionState<P>) -> Self {
+        let known = |(opening, stored): (&OpeningId, &Stored<P>)| {
+            let known = match (stored.part(), stored.written()) {
                 (Some(part), None) => Known::Here(Arc::clone(part)),
-                (_, Some(shelved)) => Known::Shelved(kept.brief().clone(), shelved.clone()),
+                (_, Some(shelved)) => Known::Shelved(stored.brief().clone(), shelved.clone()),
                 (None, None) => return None,
             };
-            Some((opening.clone(), lane.current.contains(opening), known))
+            Some((opening.clone(), state.current.contains(opening), known))
         };
-        let openings = lane.openings.iter().filter_map(known).collect();
-        Self { checkpoint: lane.checkpoint, stops: lane.stops.clone(), openings }
+        let openings = state.openings.iter().filter_map(known).collect();
+        Self { checkpoint: state.checkpoint, stops: state.stops.clone(), openings }
     }
 
     fn write(self, last: Stamp, common: &P::Common, shelf: &Shelf) -> Result<Index<P::Brief>, Fault> {
@@ -167,15 +170,15 @@ fn version<P: Part>() -> String {
     format!("{} {VERSION}", P::NAME)
 }
 
-impl<P: Part> Lanes<P> {
+impl<P: Part> MemoryStore<P> {
     /// Takes a snapshot of each partition that is worth it.
     pub(crate) async fn take_snapshots(&self, when: When) -> Result<(), Fault> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
-        for (partition, lane) in (0u32..).zip(self.lanes.iter()) {
+        for (partition, state) in (0u32..).zip(self.partitions.iter()) {
             let moment = {
-                let lane = lane.read().unwrap_or_else(PoisonError::into_inner);
-                let is_due = lane.whole().is_ok() && lane.taken.is_old(lane.checkpoint.position, when);
-                is_due.then(|| Moment::of(&lane))
+                let state = state.read().unwrap_or_else(PoisonError::into_inner);
+                let is_due = state.whole().is_ok() && state.taken.is_old(state.checkpoint.position, when);
+                is_due.then(|| Moment::of(&state))
             };
             let Some(moment) = moment else { continue };
             // Who cannot read the log now takes one later.
@@ -201,7 +204,7 @@ impl<P: Part> Lanes<P> {
                 }
                 Err(fault) => return Err(fault),
             };
-            lane.write().unwrap_or_else(PoisonError::into_inner).taken = Taken { position, bytes };
+            state.write().unwrap_or_else(PoisonError::into_inner).taken = Taken { position, bytes };
         }
         Ok(())
     }
@@ -211,7 +214,7 @@ impl<P: Part> Lanes<P> {
     pub(crate) async fn resume(&self, partition: Partition) -> Result<(), StoreError> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
         // One that is made anew had something that could not be read.
-        if self.write(partition, |lane| Ok(lane.checkpoint.position > 0 || lane.stood > 0))? {
+        if self.write(partition, |state| Ok(state.checkpoint.position > 0 || state.stood > 0))? {
             return Ok(());
         }
         let file = snapshots.file::<P>(partition);
@@ -226,27 +229,35 @@ impl<P: Part> Lanes<P> {
             Ok(read) => read,
             Err(Fault::File(fault)) if fault.kind() == ErrorKind::NotFound => return Ok(()),
             Err(fault) => {
-                info!(file = %file.display(), %fault, "ignoring a snapshot; replaying the log from the start");
+                info!(
+                    target: LOG_TARGET, file = %file.display(), %fault,
+                    "ignoring a snapshot; replaying the log from the start"
+                );
                 return Ok(());
             }
         };
         let before = snapshots.before(partition, index.checkpoint.position).await;
         if before.map_err(unavailable)? != Some(index.last) {
-            warn!(file = %file.display(), "ignoring a snapshot from a different log");
+            warn!(target: LOG_TARGET, file = %file.display(), "ignoring a snapshot from a different log");
             return Ok(());
         }
         P::know_common(&self.common, index.common, &shelf);
         let taken = Taken { position: index.checkpoint.position, bytes };
-        let mut lane = Lane { checkpoint: index.checkpoint, stops: index.stops, taken, ..Lane::default() };
+        let mut state = PartitionState {
+            checkpoint: index.checkpoint,
+            stops: index.stops,
+            taken,
+            ..PartitionState::default()
+        };
         for Written { opening, is_current, brief, at } in index.openings {
             if is_current {
-                lane.current.insert(opening.clone());
+                state.current.insert(opening.clone());
             }
-            lane.openings.insert(opening, Kept::Rests { brief, shelved: shelf.at(at) });
+            state.openings.insert(opening, Stored::Evicted { brief, shelved: shelf.at(at) });
         }
-        let current = lane.current.clone();
+        let current = state.current.clone();
         self.write(partition, |begun| {
-            *begun = lane;
+            *begun = state;
             Ok(())
         })?;
         // They are needed at once. Those that are over wait until somebody asks.

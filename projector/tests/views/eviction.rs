@@ -19,28 +19,28 @@ use crate::told::*;
 
 /// What happens, how much of it before the end, how much at once, and when
 /// somebody asks.
-type Evening = (Vec<Choice>, usize, Vec<usize>, Vec<(usize, bool)>);
+type Case = (Vec<Choice>, usize, Vec<usize>, Vec<(usize, bool)>);
 
 /// So often it is looked before an opening rests again that was read back.
 const AN_HOUR: usize = 60;
 
-struct Resting {
+struct Evicting {
     views: Views,
     shelf: Shelf,
     _directory: tempfile::TempDir,
 }
 
-impl Resting {
+impl Evicting {
     fn new(views: Views) -> Self {
         let directory = tempfile::tempdir().unwrap();
         Self { views, shelf: Shelf::passing(directory.path()).unwrap(), _directory: directory }
     }
 
     /// Minutes pass.
-    fn rest(&self, minutes: usize) {
+    fn evict(&self, minutes: usize) {
         for _ in 0..minutes {
-            self.views.queues.rest(&self.shelf).unwrap();
-            self.views.bookings.rest(&self.shelf).unwrap();
+            self.views.queues.evict(&self.shelf).unwrap();
+            self.views.bookings.evict(&self.shelf).unwrap();
         }
     }
 
@@ -69,31 +69,31 @@ pub(crate) fn over(facts: &mut Vec<Fact>, at: usize) {
 #[test]
 fn whatever_is_asked_or_happens_after_an_opening_rested_is_answered_as_if_it_had_not() {
     let (runtime, rested) = (runtime(), Cell::new(0));
-    let case = |(choices, closes, sizes, pauses): Evening| {
+    let case = |(choices, closes, sizes, pauses): Case| {
         let mut facts = play(&choices);
         over(&mut facts, closes);
         runtime.block_on(async {
-            let resting =
-                Resting::new(Views { queues: MemoryQueues::new(1), bookings: MemoryBookings::new(1) });
+            let evicting =
+                Evicting::new(Views { queues: MemoryQueues::new(1), bookings: MemoryBookings::new(1) });
             let (queues, bookings) = (MemoryQueues::new(1), MemoryBookings::new(1));
             let questions = Questions::about(&facts);
             let pauses = pauses.iter().cycle();
             for (batch, (minutes, asks)) in batches(&records(&facts), &sizes).iter().zip(pauses) {
                 for store in
-                    [&queues as &dyn Store, &bookings, &resting.views.queues, &resting.views.bookings]
+                    [&queues as &dyn Store, &bookings, &evicting.views.queues, &evicting.views.bookings]
                 {
                     store.apply(batch).await.unwrap();
                 }
-                let before = resting.awake();
-                resting.rest(*minutes);
-                rested.set(rested.get() + before.0 - resting.awake().0);
+                let before = evicting.awake();
+                evicting.evict(*minutes);
+                rested.set(rested.get() + before.0 - evicting.awake().0);
                 if *asks {
                     let expected = questions.ask_queue(&queues).await;
-                    assert_same("who rested", &questions.ask_queue(&resting.views.queues).await, &expected);
+                    assert_same("who rested", &questions.ask_queue(&evicting.views.queues).await, &expected);
                     let expected = questions.ask_booking(&bookings).await;
                     assert_same(
                         "who rested",
-                        &questions.ask_booking(&resting.views.bookings).await,
+                        &questions.ask_booking(&evicting.views.bookings).await,
                         &expected,
                     );
                 }
@@ -110,20 +110,20 @@ fn whatever_is_asked_or_happens_after_an_opening_rested_is_answered_as_if_it_had
 
 #[tokio::test]
 async fn an_opening_that_is_on_stays_in_memory_however_quiet_it_is() {
-    let resting = Resting::new(after(ann_holds()).await);
-    resting.rest(2 * AN_HOUR);
-    assert_eq!(resting.awake(), (1, 1));
+    let evicting = Evicting::new(after(ann_holds()).await);
+    evicting.evict(2 * AN_HOUR);
+    assert_eq!(evicting.awake(), (1, 1));
 }
 
 #[tokio::test]
 async fn lists_show_an_opening_that_rests_without_waking_it() {
     let events = ann_holds().into_iter().chain([closed()]);
-    let (resting, expected) = (Resting::new(after(events.clone()).await), after(events).await);
-    resting.rest(1);
-    assert_eq!(resting.awake(), (1, 1), "something happened a minute ago");
-    resting.rest(1);
-    assert_eq!(resting.awake(), (0, 0));
-    let (views, opening) = (&resting.views, opening());
+    let (evicting, expected) = (Evicting::new(after(events.clone()).await), after(events).await);
+    evicting.evict(1);
+    assert_eq!(evicting.awake(), (1, 1), "something happened a minute ago");
+    evicting.evict(1);
+    assert_eq!(evicting.awake(), (0, 0));
+    let (views, opening) = (&evicting.views, opening());
     assert_eq!(views.status().await, expected.status().await);
     let halls = |views: &Views| (views.queues.clone(), views.bookings.clone());
     let [found, expected] = [halls(views), halls(&expected)];
@@ -135,20 +135,20 @@ async fn lists_show_an_opening_that_rests_without_waking_it() {
     assert_eq!(counts, expected.1.counts(&opening, PARTITION).await);
     let showings = found.1.showings(&opening, PARTITION).await;
     assert_eq!(showings, expected.1.showings(&opening, PARTITION).await);
-    assert_eq!(resting.awake(), (0, 0));
+    assert_eq!(evicting.awake(), (0, 0));
 }
 
 #[tokio::test]
 async fn an_opening_that_somebody_asked_for_stays_for_an_hour() {
-    let resting = Resting::new(after(ann_holds().into_iter().chain([closed()])).await);
-    resting.rest(2);
-    let ann = resting.views.ticket(ANN).await;
-    assert_eq!(resting.awake(), (1, 0));
-    resting.rest(AN_HOUR);
-    assert_eq!(resting.awake(), (1, 0));
-    resting.rest(1);
-    assert_eq!(resting.awake(), (0, 0));
-    assert_eq!(resting.views.ticket(ANN).await, ann);
+    let evicting = Evicting::new(after(ann_holds().into_iter().chain([closed()])).await);
+    evicting.evict(2);
+    let ann = evicting.views.ticket(ANN).await;
+    assert_eq!(evicting.awake(), (1, 0));
+    evicting.evict(AN_HOUR);
+    assert_eq!(evicting.awake(), (1, 0));
+    evicting.evict(1);
+    assert_eq!(evicting.awake(), (0, 0));
+    assert_eq!(evicting.views.ticket(ANN).await, ann);
 }
 
 #[tokio::test]
@@ -160,7 +160,7 @@ async fn where_nothing_can_be_written_all_stays_in_memory() {
     let stop = tokio_util::sync::CancellationToken::new();
     tokio::time::pause();
     let (queues, bookings) = (views.queues.clone(), views.bookings.clone());
-    let looking = usher_projector::lanes::look_after(queues, bookings, no_directory, stop.clone());
+    let looking = usher_projector::memory_store::look_after(queues, bookings, no_directory, stop.clone());
     let some_minutes = async {
         tokio::time::sleep(std::time::Duration::from_secs(600)).await;
         stop.cancel();

@@ -3,7 +3,7 @@
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use super::{Lane, Lanes, Part};
+use super::{MemoryStore, Part, PartitionState};
 use crate::store::{Batch, Located, StoreError};
 
 /// Where the view stands before the event at `at` of the batch.
@@ -12,7 +12,7 @@ fn position_at(batch: &Batch, at: usize) -> Offset {
     next.map_or(batch.follows, |next| next.before).position
 }
 
-impl<P: Part> Lanes<P> {
+impl<P: Part> MemoryStore<P> {
     /// Has all that the event at `at` changes in memory. Refuses a batch that
     /// does not go on there where the view stands.
     pub(crate) async fn expect(&self, batch: &Batch, at: usize) -> Result<(), StoreError> {
@@ -25,7 +25,7 @@ impl<P: Part> Lanes<P> {
     }
 
     fn follow(&self, partition: Partition, position: Offset) -> Result<(), StoreError> {
-        self.write(partition, |lane| match lane.checkpoint.position == position {
+        self.write(partition, |state| match state.checkpoint.position == position {
             true => Ok(()),
             false => Err(StoreError::Refused),
         })
@@ -38,23 +38,23 @@ impl<P: Part> Lanes<P> {
         batch: &Batch,
         from: usize,
         has_to_wait: impl Fn(&Located) -> bool,
-        mut apply: impl FnMut(&mut Lane<P>, &Located) -> Result<(), StoreError>,
+        mut apply: impl FnMut(&mut PartitionState<P>, &Located) -> Result<(), StoreError>,
     ) -> Result<usize, StoreError> {
-        self.write(batch.partition, |lane| {
-            if lane.checkpoint.position != position_at(batch, from) {
+        self.write(batch.partition, |state| {
+            if state.checkpoint.position != position_at(batch, from) {
                 return Err(StoreError::Refused);
             }
             for (at, located) in batch.events.iter().enumerate().skip(from) {
-                if at > from && has_to_wait(located) || lane.rests(&located.opening) {
+                if at > from && has_to_wait(located) || state.is_evicted(&located.opening) {
                     if at > from {
-                        lane.checkpoint = located.before;
+                        state.checkpoint = located.before;
                     }
                     return Ok(at);
                 }
-                lane.checkpoint = located.before;
-                apply(lane, located)?;
+                state.checkpoint = located.before;
+                apply(state, located)?;
             }
-            lane.checkpoint = batch.to;
+            state.checkpoint = batch.to;
             Ok(batch.events.len())
         })
     }

@@ -18,7 +18,7 @@ use tokio_util::sync::CancellationToken;
 use usher_events::ids::OpeningId;
 use usher_projector::booking::SeatNames;
 use usher_projector::booking::memory::MemoryBookings;
-use usher_projector::webhooks::{Courier, Manner, Outbox, Receiver};
+use usher_projector::webhooks::{Dispatcher, Outbox, Receiver, RetryPolicy};
 
 use crate::history::Fact;
 use crate::outbox::{Corner, SECRET, receivers};
@@ -101,25 +101,26 @@ impl Shop {
     }
 }
 
-fn manner() -> Manner {
-    Manner {
+fn policy() -> RetryPolicy {
+    RetryPolicy {
         timeout: Duration::from_millis(300),
         back_off: (Duration::from_millis(10), Duration::from_secs(2)),
         refusals: 3,
-        ..Manner::default()
+        ..RetryPolicy::default()
     }
 }
 
-struct Couriers {
+struct Dispatchers {
     stop: CancellationToken,
     running: Vec<JoinHandle<()>>,
 }
 
-impl Couriers {
-    fn start(outbox: &Arc<dyn Outbox>, receivers: &Arc<Vec<Receiver>>, manner: Manner) -> Self {
+impl Dispatchers {
+    fn start(outbox: &Arc<dyn Outbox>, receivers: &Arc<Vec<Receiver>>, policy: RetryPolicy) -> Self {
         let stop = CancellationToken::new();
-        let couriers = Courier::for_all(outbox, receivers, manner).unwrap();
-        let running = couriers.into_iter().map(|courier| tokio::spawn(courier.run(stop.clone()))).collect();
+        let dispatchers = Dispatcher::for_all(outbox, receivers, policy).unwrap();
+        let running =
+            dispatchers.into_iter().map(|dispatcher| tokio::spawn(dispatcher.run(stop.clone()))).collect();
         Self { stop, running }
     }
 
@@ -172,7 +173,7 @@ async fn all_told(outbox: &dyn Outbox) {
 }
 
 /// What `shop` got of two openings, over each outbox.
-async fn told(shop: impl Fn() -> Arc<Shop>, manner: Manner) -> Vec<Arc<Shop>> {
+async fn told(shop: impl Fn() -> Arc<Shop>, policy: RetryPolicy) -> Vec<Arc<Shop>> {
     let mut shops = Vec::new();
     for corner in Corner::all().await {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -181,9 +182,9 @@ async fn told(shop: impl Fn() -> Arc<Shop>, manner: Manner) -> Vec<Arc<Shop>> {
         let listening = shop.listen(listener);
         let outbox = corner.open(&receivers).await;
         apply(&*outbox, &two_openings(), 4).await;
-        let couriers = Couriers::start(&outbox, &receivers, manner);
+        let dispatchers = Dispatchers::start(&outbox, &receivers, policy);
         all_told(&*outbox).await;
-        couriers.stop().await;
+        dispatchers.stop().await;
         listening.abort();
         corner.remove().await;
         shops.push(shop);
@@ -193,7 +194,7 @@ async fn told(shop: impl Fn() -> Arc<Shop>, manner: Manner) -> Vec<Arc<Shop>> {
 
 #[tokio::test]
 async fn a_receiver_that_is_well_gets_each_once_in_order() {
-    for shop in told(|| Shop::new(|_, _| Answer::Status(204)), manner()).await {
+    for shop in told(|| Shop::new(|_, _| Answer::Status(204)), policy()).await {
         assert_eq!(by_opening(&shop.came()), expected());
         assert_eq!(shop.came().len(), 6);
     }
@@ -202,7 +203,7 @@ async fn a_receiver_that_is_well_gets_each_once_in_order() {
 #[tokio::test]
 async fn a_receiver_that_fails_gets_each_in_order_under_one_id() {
     let fails = |nth, _: &str| Answer::Status(if nth % 3 == 2 { 200 } else { 500 });
-    for shop in told(|| Shop::new(fails), manner()).await {
+    for shop in told(|| Shop::new(fails), policy()).await {
         assert_eq!(by_opening(&shop.came()), expected());
         assert_eq!(by_opening(&shop.took()), expected());
         assert!(shop.came().len() >= 18);
@@ -212,7 +213,7 @@ async fn a_receiver_that_fails_gets_each_in_order_under_one_id() {
 #[tokio::test]
 async fn a_receiver_that_is_slow_gets_each_in_order() {
     let slow = |nth, _: &str| if nth % 2 == 0 { Answer::Nothing } else { Answer::Status(200) };
-    for shop in told(|| Shop::new(slow), manner()).await {
+    for shop in told(|| Shop::new(slow), policy()).await {
         assert_eq!(by_opening(&shop.came()), expected());
         assert_eq!(by_opening(&shop.took()), expected());
     }
@@ -227,7 +228,7 @@ async fn a_receiver_that_is_away_gets_each_in_order_when_it_is_back() {
         let receivers = receivers(&format!("http://{address}/hook"));
         let outbox = corner.open(&receivers).await;
         apply(&*outbox, &two_openings(), 4).await;
-        let couriers = Couriers::start(&outbox, &receivers, manner());
+        let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
         let tried_twice = async || {
             let line = outbox.lines(&opening()).await.unwrap().pop().unwrap();
             line.next.is_some_and(|next| next.attempts >= 2 && next.fault.is_some())
@@ -237,7 +238,7 @@ async fn a_receiver_that_is_away_gets_each_in_order_when_it_is_back() {
         let shop = Shop::new(|_, _| Answer::Status(200));
         let listening = shop.listen(TcpListener::bind(address).await.unwrap());
         all_told(&*outbox).await;
-        couriers.stop().await;
+        dispatchers.stop().await;
         listening.abort();
         assert_eq!(by_opening(&shop.took()), expected());
         assert_eq!(shop.came().len(), 6);
@@ -282,9 +283,9 @@ async fn a_receiver_that_answers_twice_gets_each_in_order() {
         });
         let outbox = corner.open(&receivers).await;
         apply(&*outbox, &two_openings(), 4).await;
-        let couriers = Couriers::start(&outbox, &receivers, manner());
+        let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
         all_told(&*outbox).await;
-        couriers.stop().await;
+        dispatchers.stop().await;
         listening.abort();
         assert_eq!(by_opening(&came.lock().unwrap()), expected());
         corner.remove().await;
@@ -304,7 +305,7 @@ async fn a_message_that_is_refused_three_times_is_a_dead_letter_and_the_others_p
         let listening = shop.listen(listener);
         let outbox = corner.open(&receivers).await;
         apply(&*outbox, &two_openings(), 4).await;
-        let couriers = Couriers::start(&outbox, &receivers, manner());
+        let dispatchers = Dispatchers::start(&outbox, &receivers, policy());
         all_told(&*outbox).await;
         let [mut premiere, matinee] = expected();
         assert_eq!(by_opening(&shop.came()), [premiere.clone(), matinee.clone()]);
@@ -316,7 +317,7 @@ async fn a_message_that_is_refused_three_times_is_a_dead_letter_and_the_others_p
         *answers.lock().unwrap() = 200;
         assert_eq!(outbox.redrive("shop", &opening()).await.unwrap(), 1);
         all_told(&*outbox).await;
-        couriers.stop().await;
+        dispatchers.stop().await;
         listening.abort();
         let refused = premiere.remove(1);
         premiere.push(refused);
@@ -344,9 +345,9 @@ async fn a_message_that_waited_too_long_is_a_dead_letter_however_it_fails() {
         outbox.give_back(&line).await.unwrap();
         assert_eq!(outbox.redrive("shop", &line.opening).await.unwrap(), 3);
     }
-    let couriers = Couriers::start(&outbox, &receivers, Manner { give_up_after, ..manner() });
+    let dispatchers = Dispatchers::start(&outbox, &receivers, RetryPolicy { give_up_after, ..policy() });
     all_told(&*outbox).await;
-    couriers.stop().await;
+    dispatchers.stop().await;
     listening.abort();
     let line = outbox.lines(&opening()).await.unwrap().pop().unwrap();
     assert_eq!((line.dead_count, line.dead[0].refusals), (3, 0));
@@ -358,7 +359,7 @@ async fn a_receiver_that_says_when_to_come_again_is_left_alone_until_then() {
     // Dates have whole seconds: one of two is left at least.
     for wish in [Answer::Later(1), Answer::At(2)] {
         let later = move |nth, _: &str| if nth == 0 { wish } else { Answer::Status(200) };
-        for shop in told(|| Shop::new(later), manner()).await {
+        for shop in told(|| Shop::new(later), policy()).await {
             let came = shop.came.lock().unwrap().clone();
             let (first, at) = &came[0];
             let again = came[1..].iter().find(|(id, _)| id == first).unwrap();
@@ -377,16 +378,16 @@ async fn who_is_gone_for_good_is_sent_nothing_more_where_that_is_wished_and_lose
     let listening = shop.listen(listener);
     let outbox = corner.open(&receivers).await;
     apply(&*outbox, &two_openings(), 1).await;
-    let manner = Manner { stop_when_gone: true, lines: 1, ..manner() };
-    let courier = Couriers::start(&outbox, &receivers, manner);
+    let policy = RetryPolicy { stop_when_gone: true, lines: 1, ..policy() };
+    let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
     until("the first webhook", async || !shop.came().is_empty()).await;
     // Far longer than it waits after a failure.
     tokio::time::sleep(Duration::from_millis(500)).await;
-    courier.stop().await;
+    dispatcher.stop().await;
     assert_eq!(shop.came().len(), 1);
-    let courier = Couriers::start(&outbox, &receivers, manner);
+    let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
     all_told(&*outbox).await;
-    courier.stop().await;
+    dispatcher.stop().await;
     listening.abort();
     assert_eq!(by_opening(&shop.took()), expected());
     corner.remove().await;
@@ -404,9 +405,9 @@ async fn a_webhook_says_what_people_call_its_seats_as_soon_as_the_views_know() {
     let bookings = MemoryBookings::new(1);
     let names = Arc::new(SeatNames::new(Arc::new(bookings.clone()), 1));
     let stop = CancellationToken::new();
-    let patient = Manner { names_within: Duration::from_hours(1_000_000), ..manner() };
-    let courier = Courier::for_all(&outbox, &receivers, patient).unwrap().remove(0);
-    let running = tokio::spawn(courier.naming(&names).run(stop.clone()));
+    let patient = RetryPolicy { names_within: Duration::from_hours(1_000_000), ..policy() };
+    let dispatcher = Dispatcher::for_all(&outbox, &receivers, patient).unwrap().remove(0);
+    let running = tokio::spawn(dispatcher.naming(&names).run(stop.clone()));
     tokio::time::sleep(Duration::from_millis(500)).await;
     assert_eq!(shop.came(), [""; 0], "nobody knows the hall yet");
     apply(&bookings, &two_openings(), 100).await;
@@ -431,11 +432,11 @@ async fn two_instances_tell_a_receiver_in_order_and_each_once() {
     let shop = Shop::new(|_, _| Answer::Status(200));
     let listening = shop.listen(listener);
     let (one, two) = (corner.open(&receivers).await, corner.open(&receivers).await);
-    let couriers = [&one, &two].map(|outbox| Couriers::start(outbox, &receivers, manner()));
+    let dispatchers = [&one, &two].map(|outbox| Dispatchers::start(outbox, &receivers, policy()));
     apply(&*one, &two_openings(), 1).await;
     all_told(&*one).await;
-    for courier in couriers {
-        courier.stop().await;
+    for dispatcher in dispatchers {
+        dispatcher.stop().await;
     }
     listening.abort();
     assert_eq!(by_opening(&shop.came()), expected());

@@ -10,11 +10,11 @@ use usher_events::time::Timestamp;
 use crate::store::Located;
 
 /// How many acts of an opening are shown, the newest.
-pub const OPERATED_SHOWN: usize = 200;
+pub const STAFF_ACTIONS_SHOWN: usize = 200;
 
 /// One act of an operator.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Operated {
+pub struct StaffAction {
     /// When.
     pub at: Timestamp,
     /// The name of the operator's key.
@@ -25,7 +25,7 @@ pub struct Operated {
     pub detail: String,
 }
 
-impl Operated {
+impl StaffAction {
     /// The act that `located` is; none when no operator caused it.
     pub(super) fn of(located: &Located) -> Option<Self> {
         let (by, reason) = located.by_and_why()?;

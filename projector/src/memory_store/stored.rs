@@ -15,7 +15,7 @@ const STAYS_READ: u32 = 60;
 
 /// What there is of an opening.
 #[derive(Debug)]
-pub(super) enum Kept<P: Part> {
+pub(super) enum Stored<P: Part> {
     Here {
         part: Arc<P>,
         /// Where it is, too, if nothing happened since it was read from there.
@@ -23,13 +23,13 @@ pub(super) enum Kept<P: Part> {
         /// How many looks it stays for.
         stays: AtomicU32,
     },
-    Rests {
+    Evicted {
         brief: P::Brief,
         shelved: Shelved,
     },
 }
 
-impl<P: Part> Kept<P> {
+impl<P: Part> Stored<P> {
     pub(super) fn new(part: P) -> Self {
         Self::Here { part: Arc::new(part), shelved: None, stays: AtomicU32::new(STAYS) }
     }
@@ -37,14 +37,14 @@ impl<P: Part> Kept<P> {
     pub(super) fn part(&self) -> Option<&Arc<P>> {
         match self {
             Self::Here { part, .. } => Some(part),
-            Self::Rests { .. } => None,
+            Self::Evicted { .. } => None,
         }
     }
 
     pub(super) fn brief(&self) -> &P::Brief {
         match self {
             Self::Here { part, .. } => part.brief(),
-            Self::Rests { brief, .. } => brief,
+            Self::Evicted { brief, .. } => brief,
         }
     }
 
@@ -67,7 +67,7 @@ impl<P: Part> Kept<P> {
     pub(super) fn shelved(&self) -> Option<Shelved> {
         match self {
             Self::Here { .. } => None,
-            Self::Rests { shelved, .. } => Some(shelved.clone()),
+            Self::Evicted { shelved, .. } => Some(shelved.clone()),
         }
     }
 
@@ -75,7 +75,7 @@ impl<P: Part> Kept<P> {
     pub(super) fn written(&self) -> Option<&Shelved> {
         match self {
             Self::Here { shelved, .. } => shelved.as_ref(),
-            Self::Rests { shelved, .. } => Some(shelved),
+            Self::Evicted { shelved, .. } => Some(shelved),
         }
     }
 
@@ -97,10 +97,10 @@ impl<P: Part> Kept<P> {
     }
 
     /// It rests, unless it was needed since `part` was put on the shelf.
-    pub(super) fn rest(&mut self, put: &Arc<P>, on: Shelved) {
+    pub(super) fn evict(&mut self, put: &Arc<P>, on: Shelved) {
         let Self::Here { part, stays, .. } = self else { return };
         if Arc::ptr_eq(part, put) && *stays.get_mut() == 0 {
-            *self = Self::Rests { brief: put.brief().clone(), shelved: on };
+            *self = Self::Evicted { brief: put.brief().clone(), shelved: on };
         }
     }
 }
