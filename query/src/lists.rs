@@ -110,7 +110,7 @@ impl<L: List> Asked<L> {
         self,
         state: QueryState,
         opening: OpeningId,
-        document: fn(Page<L::Row>, Option<L::Id>, AsOf) -> Document,
+        document: impl FnOnce(Page<L::Row>, Option<L::Id>, AsOf) -> Document,
     ) -> Result<Response, Problem> {
         let Self(list, ListParams { limit, cursor, format, decimal, after }) = self;
         let limit = limit.unwrap_or(LARGEST_PAGE);

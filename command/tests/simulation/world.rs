@@ -310,7 +310,7 @@ impl World {
             if self.nodes[at].paused_until <= self.now {
                 let random = self.random.random();
                 self.nodes[at].partition.tick(self.now, random);
-                self.nodes[at].partition.rest(self.now);
+                self.nodes[at].partition.evict(self.now);
                 self.carry_out(at);
             }
         }

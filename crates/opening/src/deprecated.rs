@@ -1,4 +1,6 @@
 //! Former names of public items, kept so that dependent code still compiles.
 
+#![allow(missing_docs, reason = "each note names the documented item")]
+
 #[deprecated(note = "renamed to `ApplyError`")]
 pub type Misfit = crate::ApplyError;

@@ -18,7 +18,7 @@ const MAX_TICKETS: u8 = 16;
 /// There may be two million: of a subject only the first half is kept. It is
 /// a keyed hash that nobody can choose, so 128 bits tell all apart.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-#[serde(from = "Vec<Place>", into = "Vec<Place>")]
+#[serde(from = "Vec<SubjectEntry>", into = "Vec<SubjectEntry>")]
 pub(super) struct Subjects {
     places: Vec<SubjectEntry>,
     index: HashTable<u32>,

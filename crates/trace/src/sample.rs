@@ -39,14 +39,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_many_are_followed_as_the_ratio_says() {
+    fn as_many_are_traced_as_the_ratio_says() {
         // Spread evenly, so that it is known how many.
         let ids =
             (0..10_000_u64).map(|i| CommandId(Uuid::from_u64_pair(7, i * ((1 << RANDOM_BITS) / 10_000))));
         for (ratio, expected) in [(0.0, 0), (0.01, 100), (0.5, 5_000), (1.0, 10_000)] {
             let sample = Sample::of(ratio);
             let traced = ids.clone().filter(|id| sample.has(*id)).count();
-            assert!(traced.abs_diff(expected) <= 1, "{ratio}: {followed}");
+            assert!(traced.abs_diff(expected) <= 1, "{ratio}: {traced}");
         }
         assert!(!Sample::of(1.0).has(CommandId(Uuid::nil())));
     }
