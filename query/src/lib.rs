@@ -8,9 +8,7 @@ mod breaker;
 mod cache;
 mod chance;
 mod console;
-mod description;
 mod draw;
-mod filling;
 mod flow;
 mod halls;
 mod history;
@@ -18,10 +16,12 @@ mod holds;
 mod left;
 mod listing;
 mod lists;
+mod openapi;
 mod openings;
 mod pace;
 mod policy;
 mod positions;
+mod rebuild_guard;
 mod rebuilds;
 mod report;
 mod sales;
@@ -57,6 +57,6 @@ pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
         .merge(updates::routes())
         .with_state(state)
         .split_for_parts();
-    description::complete(&mut openapi);
+    openapi::complete(&mut openapi);
     (router, openapi)
 }

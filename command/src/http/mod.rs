@@ -6,16 +6,16 @@ mod beacon;
 mod bookings;
 mod callers;
 mod check_ins;
-mod description;
 mod door_codes;
 mod forward;
 mod heartbeats;
 mod holds;
+mod openapi;
 mod openings;
 mod passes;
 mod payments;
 mod problems;
-mod rates;
+mod rate_limit;
 mod receipts;
 mod relay;
 mod running;
@@ -36,15 +36,17 @@ use usher_http::receipt::ReceiptKeys;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 
+#[allow(deprecated)]
+pub use crate::deprecated::JoinRates;
 pub use beacon::{Round, bring_beacon_as};
 pub use forward::Forwarder;
 pub use openings::schedule_as;
-pub use rates::JoinRates;
+pub use rate_limit::JoinRateLimits;
 
 use forward::Forwarding;
 use relay::Relay;
 use usher_opening::{Command, Request};
-use usher_trace::{Place, Step};
+use usher_trace::{Stage, Step};
 
 use crate::claims::Claims;
 use crate::draw_keys::DrawKeys;
@@ -66,7 +68,7 @@ pub struct CommandState {
     /// What entry claims are checked with.
     pub claims: Arc<Claims>,
     /// How many joins are taken.
-    pub join_rates: Arc<JoinRates>,
+    pub join_rates: Arc<JoinRateLimits>,
 }
 
 /// What each request is given: one handle, instead of one for each part.
@@ -103,7 +105,7 @@ impl CommandState {
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {
             self.writers.sign_of_life(opening, ticket);
         }
-        let step = Step::begin(id, Place::Request(command.name()));
+        let step = Step::begin(id, Stage::Request(command.name()));
         let request = Request { id, digest, actor, now: Timestamp::default(), command };
         let deciding = self.writers.decide(opening.clone(), request);
         Ok(async move {
@@ -137,7 +139,7 @@ fn routes() -> OpenApiRouter<Shared> {
 /// What the routes of commands say of themselves, for whoever does not have them.
 pub fn described() -> OpenApi {
     let mut openapi = routes().into_openapi();
-    description::complete(&mut openapi);
+    openapi::complete(&mut openapi);
     openapi
 }
 
@@ -145,16 +147,16 @@ pub fn described() -> OpenApi {
 /// other instances are passed on to them.
 pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, OpenApi) {
     let (router, mut openapi) = routes().with_state(Arc::new(state.clone())).split_for_parts();
-    description::complete(&mut openapi);
-    let rates = state.join_rates;
+    openapi::complete(&mut openapi);
+    let limits = state.join_rates;
     // A layer costs something on each request: there are those that do something.
     // Joins are counted where they are decided: each once, whichever way it came.
-    let router = match rates.limit_openings() {
-        true => router.layer(from_fn_with_state(Arc::clone(&rates), rates::by_opening)),
+    let router = match limits.limit_openings() {
+        true => router.layer(from_fn_with_state(Arc::clone(&limits), rate_limit::by_opening)),
         false => router,
     };
-    let router = match rates.limit_addresses() {
-        true => router.layer(from_fn_with_state(rates, rates::by_address)),
+    let router = match limits.limit_addresses() {
+        true => router.layer(from_fn_with_state(limits, rate_limit::by_address)),
         false => router,
     };
     let router = match forwarder {

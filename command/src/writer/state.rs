@@ -9,11 +9,11 @@ use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{DecodeError, Offset, StoredRecord};
 use usher_log::tenure::{Cursor, Stamp, Verdict};
-use usher_opening::{Fact, Misfit, Numbering, Opening};
+use usher_opening::{ApplyError, Fact, Numbering, Opening};
 
+use super::evicted::Evicted;
 use super::halls::Halls;
 use super::keys::LoggedKeys;
-use super::resting::Resting;
 
 const DAY_MS: i64 = 24 * 3_600 * 1_000;
 
@@ -32,7 +32,7 @@ pub struct Chained {
 
 impl Chained {
     /// Applies a valid record of this opening.
-    pub fn fold(&mut self, fact: &Fact, seq: u64, chain: Hash) -> Result<(), Misfit> {
+    pub fn fold(&mut self, fact: &Fact, seq: u64, chain: Hash) -> Result<(), ApplyError> {
         self.pass_over(fact, seq, chain);
         self.opening.fold(fact)
     }
@@ -91,7 +91,7 @@ pub enum Unfoldable {
         /// Whose.
         opening: OpeningId,
         /// What is wrong with it.
-        misfit: Misfit,
+        misfit: ApplyError,
     },
     /// Its opening is on the shelf and cannot be read back; the log has it still.
     #[error("a closed opening cannot be read back from the disk: {0}")]
@@ -120,7 +120,7 @@ pub struct PartitionState {
     pub openings: HashMap<OpeningId, Chained>,
     /// Closed ones that nobody asks for. Snapshots have them beside the state.
     #[serde(skip)]
-    pub(super) resting: HashMap<OpeningId, Resting>,
+    pub(super) evicted: HashMap<OpeningId, Evicted>,
     /// Those that were over long ago.
     pub archived: HashMap<OpeningId, Archived>,
     /// The newest day that a record is of, counted since 1970.
@@ -213,7 +213,7 @@ impl PartitionState {
         fact: &Fact,
         seq: u64,
         chain: Hash,
-    ) -> Result<Option<&Opening>, Misfit> {
+    ) -> Result<Option<&Opening>, ApplyError> {
         if let Some(archived) = self.archived.get_mut(opening) {
             (archived.seq, archived.chain) = (seq, chain);
             return Ok(None);
@@ -242,28 +242,28 @@ impl PartitionState {
             opening
         };
         let mut forgotten: Vec<OpeningId> = over.map(forget).collect();
-        let is_over = |resting: &Resting| resting.archived_from.is_some_and(|from| yesterday >= from);
-        for (opening, resting) in self.resting.extract_if(|_, resting| is_over(resting)) {
-            self.archived.insert(opening.clone(), resting.archived());
+        let is_over = |evicted: &Evicted| evicted.archived_from.is_some_and(|from| yesterday >= from);
+        for (opening, evicted) in self.evicted.extract_if(|_, evicted| is_over(evicted)) {
+            self.archived.insert(opening.clone(), evicted.archived());
             forgotten.push(opening);
         }
-        self.halls.forget(self.resting.values().map(Resting::halls));
+        self.halls.forget(self.evicted.values().map(Evicted::halls));
         forgotten
     }
 
     /// Whether there is such an opening, at rest or not.
     pub(super) fn knows(&self, opening: &OpeningId) -> bool {
-        self.openings.contains_key(opening) || self.resting.contains_key(opening)
+        self.openings.contains_key(opening) || self.evicted.contains_key(opening)
     }
 
     /// Whether it is at rest.
-    pub(super) fn rests(&self, opening: &OpeningId) -> bool {
-        self.resting.contains_key(opening)
+    pub(super) fn is_evicted(&self, opening: &OpeningId) -> bool {
+        self.evicted.contains_key(opening)
     }
 
     /// The openings that are at rest.
-    pub fn resting(&self) -> impl Iterator<Item = &OpeningId> {
-        self.resting.keys()
+    pub fn evicted(&self) -> impl Iterator<Item = &OpeningId> {
+        self.evicted.keys()
     }
 
     fn taken_over(&mut self, at: Timestamp) {

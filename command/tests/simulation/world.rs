@@ -14,7 +14,7 @@ use usher_log::simulated::{Faults, SimulatedLog};
 use usher_opening::{Command, Refusal, Request};
 use usher_shelf::Shelf;
 
-use crate::crowd::{self, Crowd, opening};
+use crate::simulation::crowd::{self, Crowd, opening};
 
 /// How many things happen before the world is left in peace.
 const STEPS: usize = 2_500;
@@ -310,7 +310,7 @@ impl World {
             if self.nodes[at].paused_until <= self.now {
                 let random = self.random.random();
                 self.nodes[at].partition.tick(self.now, random);
-                self.nodes[at].partition.rest(self.now);
+                self.nodes[at].partition.evict(self.now);
                 self.carry_out(at);
             }
         }

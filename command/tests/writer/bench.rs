@@ -16,7 +16,7 @@ use usher_log::{AppendError, Report};
 use usher_opening::{Command, Refusal};
 use usher_shelf::Shelf;
 
-use crate::asks::{at, keys, opening, request, schedule};
+use crate::writer::asks::{at, keys, opening, request, schedule};
 
 /// How long a command waits for a writer.
 pub(crate) const PATIENCE_S: i64 = 8;
@@ -102,12 +102,12 @@ impl Bench {
         let mut bench = Self::scheduled();
         bench.pass_to(at(1));
         for visitor in 1..=3 {
-            bench.done(0, crate::asks::join(visitor));
+            bench.done(0, crate::writer::asks::join(visitor));
         }
         bench.pass_to(at(2));
         bench.land(0);
         for visitor in 1..=2 {
-            bench.done(0, crate::asks::enter(visitor));
+            bench.done(0, crate::writer::asks::enter(visitor));
         }
         bench
     }
@@ -264,7 +264,7 @@ impl Bench {
         self.now = now;
         for node in 0..self.nodes.len() {
             self.nodes[node].partition.tick(now, 7);
-            self.nodes[node].partition.rest(now);
+            self.nodes[node].partition.evict(now);
             self.carry_out(node);
         }
     }

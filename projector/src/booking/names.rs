@@ -5,14 +5,14 @@ use std::sync::Arc;
 
 use tokio::sync::Mutex;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
-use usher_events::plan::{Names, Place, Plan, SeatDetails};
+use usher_events::plan::{Names, Plan, SeatDetails, SeatLabel};
 use usher_log::partition::partition_of;
 
 use super::BookingReader;
 use crate::store::{AsOf, ViewError};
 
 /// How many seats the halls may have whose names are kept.
-const SEATS_KEPT: usize = 1_000_000;
+const SEATS_CACHED: usize = 1_000_000;
 
 /// What a plan says of each of its seats.
 #[derive(Debug)]
@@ -36,19 +36,19 @@ impl NamedHall {
     }
 
     /// What a seat is called, if it is here.
-    pub fn place(&self, seat: &SeatId) -> Option<Place> {
+    pub fn place(&self, seat: &SeatId) -> Option<SeatLabel> {
         self.names.place(*self.index.get(seat)?, seat.clone())
     }
 
     /// The same of several, in their order.
-    pub fn places(&self, seats: &[SeatId]) -> Vec<Place> {
+    pub fn places(&self, seats: &[SeatId]) -> Vec<SeatLabel> {
         seats.iter().filter_map(|seat| self.place(seat)).collect()
     }
 }
 
 /// A plan keeps its seats: what was read once stays true. Which plan a showing has does not.
 #[derive(Debug, Default)]
-struct Kept {
+struct Cached {
     halls: HashMap<(OpeningId, PlanName), Arc<NamedHall>>,
     seats: usize,
 }
@@ -57,7 +57,7 @@ struct Kept {
 pub struct SeatNames {
     bookings: Arc<dyn BookingReader>,
     partitions: u32,
-    kept: Mutex<Kept>,
+    kept: Mutex<Cached>,
 }
 
 impl SeatNames {
@@ -68,7 +68,7 @@ impl SeatNames {
 
     /// Drops the cached halls: in another log a plan's name may mean another hall.
     pub async fn forget(&self) {
-        *self.kept.lock().await = Kept::default();
+        *self.kept.lock().await = Cached::default();
     }
 
     /// What `seats` of a showing are called, in this order; none as long as the
@@ -81,7 +81,7 @@ impl SeatNames {
         opening: &OpeningId,
         showing: &ShowingId,
         seats: &[SeatId],
-    ) -> Result<AsOf<Option<Vec<Place>>>, ViewError> {
+    ) -> Result<AsOf<Option<Vec<SeatLabel>>>, ViewError> {
         let plan = self.bookings.plan_of(opening, partition_of(opening, self.partitions), showing).await?;
         let hall = match &plan.value {
             Some(plan) => Some(self.hall(opening, plan).await?),
@@ -104,8 +104,8 @@ impl SeatNames {
         let body = self.bookings.plan(opening, partition_of(opening, self.partitions), plan).await?.value;
         let lost = || ViewError { view: "booking view", reason: format!("there is no plan `{plan}`") };
         let hall = Arc::new(NamedHall::of(body.ok_or_else(lost)?));
-        if kept.seats + hall.index.len() > SEATS_KEPT {
-            *kept = Kept::default();
+        if kept.seats + hall.index.len() > SEATS_CACHED {
+            *kept = Cached::default();
         }
         kept.seats += hall.index.len();
         kept.halls.insert(key, Arc::clone(&hall));

@@ -7,17 +7,17 @@ use serde::{Deserialize, Serialize};
 use usher_events::event::HallChanged;
 use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
 use usher_events::plan::Showing;
-use usher_shelf::{Fault, Place, Shelf, Shelved};
+use usher_shelf::{Extent, Fault, Shelf, Shelved};
 
 use super::super::counts::Counts;
 use super::super::hall::Hall;
 use super::super::{
-    BookingView, Change, HoldView, OPERATED_SHOWN, Operated, Refund, SeatStep, SettlementView,
+    BookingView, Change, HoldView, Refund, STAFF_ACTIONS_SHOWN, SeatStep, SettlementView, StaffAction,
 };
 use super::houses::{House, Houses};
 use super::seats::Seats;
-use crate::lanes::Part;
-use crate::lanes::pieces::Pieces;
+use crate::memory_store::Part;
+use crate::memory_store::cow_map::CowMap;
 
 /// An opening as lists show it.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -51,13 +51,13 @@ pub(crate) struct Bookings {
     pub(super) houses: HashMap<PlanName, Arc<House>>,
     /// Of each showing, in their order.
     seats: Vec<Arc<Seats>>,
-    pub(super) holds: Pieces<HoldId, HoldView>,
-    pub(super) bookings: Pieces<BookingId, BookingView>,
-    pub(super) references: Pieces<String, BookingId>,
-    pub(super) settlements: Pieces<(HoldId, PaymentReference), SettlementView>,
-    pub(super) refunds: Pieces<RefundId, Refund>,
+    pub(super) holds: CowMap<HoldId, HoldView>,
+    pub(super) bookings: CowMap<BookingId, BookingView>,
+    pub(super) references: CowMap<String, BookingId>,
+    pub(super) settlements: CowMap<(HoldId, PaymentReference), SettlementView>,
+    pub(super) refunds: CowMap<RefundId, Refund>,
     /// The newest acts of operators, newest first.
-    pub(super) operated: VecDeque<Operated>,
+    pub(super) operated: VecDeque<StaffAction>,
 }
 
 impl Part for Bookings {
@@ -87,12 +87,12 @@ impl Part for Bookings {
         briefs: impl Iterator<Item = &'a Brief>,
         houses: &Houses,
         shelf: &Shelf,
-    ) -> Result<Vec<(Hash, Place)>, Fault> {
+    ) -> Result<Vec<(Hash, Extent)>, Fault> {
         let keys: BTreeSet<&Hash> = briefs.flat_map(|brief| brief.plans.values()).collect();
         keys.into_iter().map(|key| Ok((*key, houses.copy(key, shelf)?))).collect()
     }
 
-    fn know_common(houses: &Houses, places: Vec<(Hash, Place)>, shelf: &Shelf) {
+    fn know_common(houses: &Houses, places: Vec<(Hash, Extent)>, shelf: &Shelf) {
         places.into_iter().for_each(|(key, place)| houses.know(key, shelf.at(place)));
     }
 }
@@ -202,7 +202,7 @@ impl Bookings {
             }
             Change::Operated(act) => {
                 self.operated.push_front(act);
-                self.operated.truncate(OPERATED_SHOWN);
+                self.operated.truncate(STAFF_ACTIONS_SHOWN);
             }
         }
     }

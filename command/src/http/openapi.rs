@@ -1,0 +1,332 @@
+//! What the OpenAPI document says beside the routes themselves: the answers'
+//! shapes, who may call, and the problems that every route may have.
+
+// These only describe: what is sent is `usher_opening::Resource`.
+#![allow(dead_code, reason = "never made; a test compares them with what is sent")]
+
+use std::collections::BTreeMap;
+
+use usher_events::ids::REASON_CHARS;
+use usher_events::plan::SeatLabel;
+use usher_http::openapi::{self, Common};
+use utoipa::ToSchema;
+use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
+use utoipa::openapi::{ObjectBuilder, OpenApi, Required, Type};
+
+/// An opening's current state.
+#[derive(ToSchema)]
+pub(super) struct OpeningAnswer {
+    #[schema(example = "concert-2026")]
+    opening: String,
+    /// scheduled, drawing, open, paused, draining or closed.
+    #[schema(example = "scheduled")]
+    state: String,
+    #[schema(example = "Northern Lights: the concert film")]
+    title: String,
+    /// Translations of the title, if any.
+    #[schema(required = false, example = json!({"ko": "노던 라이츠"}))]
+    titles: BTreeMap<String, String>,
+    #[schema(format = DateTime, example = "2026-03-01T11:00:00Z")]
+    opens_at: String,
+    /// When the opening starts draining automatically.
+    #[schema(format = DateTime, required = true, example = json!(null))]
+    drains_at: Option<String>,
+    #[schema(format = DateTime, required = true, example = "2026-03-01T15:00:00Z")]
+    closes_at: Option<String>,
+    /// A message shown to all visitors.
+    #[schema(required = true, example = json!(null))]
+    message: Option<String>,
+    /// The current policy.
+    #[schema(example = json!({
+        "capacity": 200, "admissions_per_minute": 600, "enter_within_s": 120, "stay_for_s": 600,
+        "hold_for_s": 300, "max_extensions": 1, "max_seats": 4, "payment": "merchant",
+        "late_payment_grace_s": 600, "away_after_s": 600, "misses": 1, "max_tickets": 2_000_000,
+        "booking_names_seats": true
+    }))]
+    policy: serde_json::Map<String, serde_json::Value>,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// A stored seating plan.
+#[derive(ToSchema)]
+pub(super) struct PlanAnswer {
+    #[schema(example = "gangnam-1")]
+    plan: String,
+    /// Number of seats.
+    #[schema(example = 320)]
+    seats: u32,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// A showing's current state.
+#[derive(ToSchema)]
+pub(super) struct ShowingAnswer {
+    #[schema(example = "gangnam-1-1900")]
+    showing: String,
+    #[schema(example = "Lumen Gangnam, hall 1, 19:00")]
+    title: String,
+    /// Translations of the title, if any.
+    #[schema(required = false)]
+    titles: BTreeMap<String, String>,
+    #[schema(format = DateTime, example = "2026-03-02T10:00:00Z")]
+    starts_at: String,
+    /// The venue's time zone, if known.
+    #[schema(required = false, example = "Asia/Seoul")]
+    time_zone: Option<String>,
+    /// Whether the showing is cancelled.
+    cancelled: bool,
+    #[schema(example = "gangnam-1")]
+    plan: String,
+    /// Number of seats.
+    #[schema(example = 320)]
+    seats: u32,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// The result of a manual admission.
+#[derive(ToSchema)]
+pub(super) struct AdmissionAnswer {
+    admission: uuid::Uuid,
+    #[schema(example = 50)]
+    count: u32,
+    /// The highest number admitted so far.
+    #[schema(example = 1250)]
+    serving_number: u32,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// A queue ticket's current state.
+#[derive(ToSchema)]
+pub(super) struct TicketAnswer {
+    #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
+    ticket: String,
+    /// lobby, waiting, away, admitted, inside, done, left or spent.
+    #[schema(example = "waiting")]
+    state: String,
+    /// Rank in the queue; null in the lobby.
+    #[schema(required = true, example = 1251)]
+    number: Option<u32>,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// The results of a batch of heartbeats.
+#[derive(ToSchema)]
+pub(super) struct HeardTogetherAnswer {
+    #[schema(example = json!([
+        { "heard": "here", "state": "waiting", "next_in_s": 40, "as_of": "3.1042" },
+        { "heard": "unknown-ticket", "as_of": "3.1042" }
+    ]))]
+    answers: Vec<HeardAnswer>,
+}
+
+/// The result of one heartbeat.
+#[derive(ToSchema)]
+pub(super) struct HeardAnswer {
+    /// here, gone, unknown-ticket, unknown-opening, elsewhere or no-secret.
+    #[schema(example = "here")]
+    heard: String,
+    #[schema(example = "waiting")]
+    state: Option<String>,
+    /// Seconds until the next heartbeat is due.
+    #[schema(example = 40)]
+    next_in_s: Option<u32>,
+    #[schema(example = "3.1042")]
+    as_of: Option<String>,
+}
+
+/// When to send the next heartbeat.
+#[derive(ToSchema)]
+pub(super) struct PresenceAnswer {
+    #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
+    ticket: String,
+    #[schema(example = "waiting")]
+    state: String,
+    /// Seconds until the next heartbeat is due.
+    #[schema(example = 40)]
+    next_in_s: u32,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// A visit to the seat window.
+#[derive(ToSchema)]
+pub(super) struct EntryAnswer {
+    #[schema(example = "02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc")]
+    ticket: String,
+    #[schema(example = "inside")]
+    state: String,
+    /// The visit's deadline, extended while a hold lasts longer. Null once the visit has ended.
+    #[schema(format = DateTime, required = true, example = "2026-03-01T11:20:00Z")]
+    leave_by: Option<String>,
+    /// Maximum number of held and booked seats for the visitor.
+    #[schema(example = 4)]
+    max_seats: u32,
+    /// Proves to a booking site that the visitor is inside, for at most a minute: a JWT with `iss`, `aud` (the
+    /// opening), `sub` (the ticket), `max_seats`, `iat`, `exp` and `jti`. Returned only on entry.
+    #[schema(example = "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjYtYSJ9.eyJpc3Mi...")]
+    pass: Option<String>,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// A JSON Web Key Set (RFC 7517).
+#[derive(ToSchema)]
+pub(super) struct KeySetAnswer {
+    #[schema(value_type = Vec<serde_json::Map<String, serde_json::Value>>, example = json!([{
+        "kty": "OKP", "crv": "Ed25519", "use": "sig", "alg": "EdDSA", "kid": "2026-a",
+        "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"
+    }]))]
+    keys: Vec<serde_json::Map<String, serde_json::Value>>,
+}
+
+/// A hold's current state.
+#[derive(ToSchema)]
+pub(super) struct HoldAnswer {
+    hold: uuid::Uuid,
+    /// live, released, expired or booked.
+    #[schema(example = "live")]
+    state: String,
+    #[schema(example = "gangnam-1-1900")]
+    showing: String,
+    #[schema(example = json!(["G7", "G8"]))]
+    seats: Vec<String>,
+    /// Each seat's label and price.
+    #[schema(example = json!([{
+        "seat": "G7", "zone": "Balcony", "row": "G", "number": "7", "category": "Prime",
+        "price": {"amount": 19_000, "currency": "KRW"}
+    }]))]
+    places: Vec<SeatLabel>,
+    #[schema(format = DateTime, example = "2026-03-01T11:15:00Z")]
+    expires_at: String,
+    /// The visitor's remaining extensions, across all holds; null for the house, which has no limit.
+    #[schema(required = true, example = 1)]
+    extensions_left: Option<u32>,
+    /// Whether a payment is in progress. Seats cannot be swapped until it ends.
+    paying: bool,
+    /// Id of the requested extension, if any.
+    extension: Option<uuid::Uuid>,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// A booking's current state.
+#[derive(ToSchema)]
+pub(super) struct BookingAnswer {
+    booking: uuid::Uuid,
+    /// booked or cancelled.
+    #[schema(example = "booked")]
+    state: String,
+    hold: uuid::Uuid,
+    #[schema(example = "gangnam-1-1900")]
+    showing: String,
+    /// The seats that are still booked.
+    #[schema(example = json!(["G7", "G8"]))]
+    seats: Vec<String>,
+    /// Each seat's label and price.
+    #[schema(example = json!([{
+        "seat": "G7", "zone": "Balcony", "row": "G", "number": "7", "category": "Prime",
+        "price": {"amount": 19_000, "currency": "KRW"}
+    }]))]
+    places: Vec<SeatLabel>,
+    #[schema(example = "payment-4711")]
+    payment_reference: String,
+    /// Human-readable booking reference, with a check letter; unique within the opening.
+    #[schema(required = true, example = "K7M-4QXA")]
+    reference: Option<String>,
+    /// Whether the payment arrived after the hold expired.
+    late: bool,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// A booking's check-in details.
+#[derive(ToSchema)]
+pub(super) struct GuestsAnswer {
+    booking: uuid::Uuid,
+    #[schema(required = true, example = "K7M-4QXA")]
+    reference: Option<String>,
+    #[schema(example = "gangnam-1-1900")]
+    showing: String,
+    /// The current seats. After a move, they differ from those on the admission ticket.
+    #[schema(example = json!(["G7", "G8"]))]
+    seats: Vec<String>,
+    /// Seat labels.
+    #[schema(example = json!([{"seat": "G7", "zone": "", "row": "G", "number": "7", "category": "", "price": null}]))]
+    places: Vec<SeatLabel>,
+    /// Every check-in of this booking.
+    #[schema(example = json!([{"at": "2026-03-02T09:41:00Z", "door": "North"}]))]
+    check_ins: Vec<CheckInAnswer>,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// The time and door of a check-in.
+#[derive(ToSchema)]
+struct CheckInAnswer {
+    #[schema(format = DateTime, example = "2026-03-02T09:41:00Z")]
+    at: String,
+    #[schema(example = "North")]
+    door: String,
+}
+
+/// A paid refund.
+#[derive(ToSchema)]
+pub(super) struct PaidBackAnswer {
+    #[schema(example = "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e.0")]
+    refund: String,
+    /// When it was first marked as paid.
+    #[schema(format = DateTime, example = "2026-03-02T09:41:00Z")]
+    paid_at: String,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// The problems that routes have for what they are, not for what they do.
+const COMMON: Common = Common {
+    any: &[
+        ("400", "Problem `malformed` identifies the parameter or the JSON error"),
+        ("410", "Problem `archived`: half a year has passed since the opening's close and its last showing"),
+        (
+            "503",
+            "Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an \
+             upgrade, `older-instances`: retry with the same id after `Retry-After`",
+        ),
+    ],
+    with_credentials: &[
+        ("401", "Problem `unauthorized`: missing or unknown credentials"),
+        ("403", "Problem `forbidden`: these credentials lack permission"),
+    ],
+    with_body: &[
+        ("413", "Problem `too-large`"),
+        ("415", "Problem `unsupported-media-type`"),
+        ("422", "Problem `invalid` identifies the field"),
+    ],
+};
+
+/// Completes what the routes say of themselves.
+pub(super) fn complete(openapi: &mut OpenApi) {
+    openapi::complete(openapi, &COMMON);
+    for operation in openapi.paths.paths.values_mut().flat_map(openapi::operations) {
+        let callers = serde_json::to_string(&operation.security).unwrap_or_default();
+        if callers.contains("operator") && !callers.contains("visitor") {
+            operation.parameters.get_or_insert_default().push(reason().into());
+        }
+    }
+}
+
+/// What staff and shops may say of any act.
+fn reason() -> Parameter {
+    let text = ObjectBuilder::new().schema_type(Type::String).max_length(Some(REASON_CHARS));
+    ParameterBuilder::new()
+        .name("reason")
+        .parameter_in(ParameterIn::Query)
+        .required(Required::False)
+        .description(Some("Reason, stored permanently in the log and shown in reports; omit personal data"))
+        .schema(Some(text))
+        .build()
+}

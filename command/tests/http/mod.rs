@@ -1,0 +1,28 @@
+//! The HTTP of commands over real writers and a real log.
+//!
+//! Every answer is compared with what the OpenAPI document says of its route,
+//! wherever it is asked for.
+
+mod authorization;
+mod bad_input;
+mod beacons;
+mod bookings;
+mod broken_plans;
+pub(crate) mod calls;
+mod claims;
+mod forwarding;
+mod holds;
+pub(crate) mod instance;
+mod openapi;
+mod openings;
+mod overload;
+mod passes;
+mod payments;
+mod presence;
+mod problems;
+mod queue;
+mod rate_limit;
+mod receipts;
+pub(crate) mod scenes;
+mod showings;
+mod staff;

@@ -1,0 +1,234 @@
+//! Whether answers are as the OpenAPI document says. For tests.
+
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use jsonschema::{Draft, Keyword, ValidationError, Validator};
+use serde_json::Value;
+use usher_events::time::Timestamp;
+use utoipa::openapi::OpenApi;
+
+use crate::problem::TYPE_PREFIX;
+
+/// What routes say of themselves.
+#[derive(Debug, Clone)]
+pub struct ApiSpec {
+    document: Value,
+    /// Compiled schemas, by their JSON text.
+    validators: Arc<Mutex<HashMap<String, Arc<Validator>>>>,
+}
+
+/// One route: its template, its method in lower case, what is said of it.
+pub type Route<'a> = (&'a str, &'a str, &'a Value);
+
+/// An answer that somebody got.
+#[derive(Debug, Clone, Copy)]
+pub struct Answered<'a> {
+    /// The request's method.
+    pub method: &'a str,
+    /// The request's path, without the query.
+    pub path: &'a str,
+    /// The answer's status.
+    pub status: u16,
+    /// The answer's media type; empty when it has no body.
+    pub media_type: &'a str,
+    /// The answer's body; null when it is not JSON.
+    pub body: &'a Value,
+}
+
+impl ApiSpec {
+    /// Of the routes that `openapi` describes.
+    pub fn new(openapi: &OpenApi) -> Self {
+        Self { document: serde_json::to_value(openapi).unwrap_or_default(), validators: Arc::default() }
+    }
+
+    /// The document.
+    pub fn document(&self) -> &Value {
+        &self.document
+    }
+
+    /// Every route.
+    pub fn operations(&self) -> Vec<Route<'_>> {
+        let of_path = |(path, methods)| entries(methods).map(move |(method, said)| (path, method, said));
+        entries(&self.document["paths"]).flat_map(of_path).collect()
+    }
+
+    /// The schema that `schema` stands for.
+    pub fn schema<'a>(&'a self, schema: &'a Value) -> &'a Value {
+        let named = schema["$ref"].as_str().map(|name| name.trim_start_matches('#'));
+        named.map_or(schema, |name| self.document.pointer(name).unwrap_or(&Value::Null))
+    }
+
+    /// Says what is not as its route announces. An answer of a route that is
+    /// not described, e.g. a 404 for that, is fine.
+    pub fn check(&self, answered: &Answered<'_>) -> Result<(), String> {
+        let method = answered.method.to_lowercase();
+        let is_it = |(path, of, _): &Route<'_>| *of == method && leads(path, answered.path);
+        let Some((_, _, operation)) = self.operations().into_iter().find(is_it) else { return Ok(()) };
+        self.check_operation(operation, answered).map_err(|fault| format!("{fault}: {answered:?}"))
+    }
+
+    fn check_operation(&self, operation: &Value, answered: &Answered<'_>) -> Result<(), String> {
+        let said = &operation["responses"][answered.status.to_string()];
+        let description = said["description"].as_str().ok_or("the status is not announced")?;
+        if answered.media_type.is_empty() {
+            let none = said.get("content").is_none();
+            return if none { Ok(()) } else { Err("the announced body is missing".to_owned()) };
+        }
+        let content = said["content"].get(answered.media_type).ok_or("the media type is not announced")?;
+        if answered.status >= 400 {
+            let kind = answered.body["type"].as_str().unwrap_or_default().trim_start_matches(TYPE_PREFIX);
+            let announced = description.contains(&format!("`{kind}`"));
+            return if announced { Ok(()) } else { Err(format!("`{description}` is no `{kind}`")) };
+        }
+        if !answered.media_type.ends_with("json") {
+            return Ok(());
+        }
+        self.fits(&content["schema"], answered.body).map_err(|(at, fault)| format!("body{at}: {fault}"))
+    }
+
+    /// Validates `value` against `schema`. An error has a JSON pointer and a reason.
+    pub fn fits(&self, schema: &Value, value: &Value) -> Result<(), (String, String)> {
+        let explain = |error: ValidationError<'_>| (error.instance_path().to_string(), error.to_string());
+        self.validator(schema).map_err(explain)?.validate(value).map_err(explain)
+    }
+
+    fn validator(&self, schema: &Value) -> Result<Arc<Validator>, ValidationError<'static>> {
+        let mut validators = self.validators.lock().unwrap_or_else(PoisonError::into_inner);
+        let key = schema.to_string();
+        if let Some(validator) = validators.get(&key) {
+            return Ok(Arc::clone(validator));
+        }
+        let validator = jsonschema::options()
+            .with_draft(Draft::Draft202012)
+            .should_validate_formats(true)
+            .with_format("date-time", |text| Timestamp::parse_rfc3339(text).is_ok())
+            .with_keyword(NO_FLOAT, |_, _, _| Ok(Box::new(NoFloat)))
+            .build(&self.strict(schema, true))?;
+        Ok(Arc::clone(validators.entry(key).or_insert(Arc::new(validator))))
+    }
+
+    /// Inlines references, and rejects two things that JSON Schema allows: undocumented fields, and
+    /// `1.0` as an integer. A part of an `allOf` is not `whole`, so it allows the other parts' fields.
+    fn strict(&self, schema: &Value, whole: bool) -> Value {
+        let mut schema = self.schema(schema).clone();
+        let Some(keywords) = schema.as_object_mut() else { return schema };
+        for (keyword, value) in keywords.iter_mut() {
+            let (subschemas, whole): (Vec<_>, _) = match (keyword.as_str(), value) {
+                ("properties", Value::Object(properties)) => (properties.values_mut().collect(), true),
+                ("items" | "additionalProperties", subschema) => (vec![subschema], true),
+                ("prefixItems", Value::Array(items)) => (items.iter_mut().collect(), true),
+                ("oneOf" | "anyOf", Value::Array(choices)) => (choices.iter_mut().collect(), whole),
+                ("allOf", Value::Array(parts)) => (parts.iter_mut().collect(), false),
+                _ => continue,
+            };
+            for subschema in subschemas {
+                *subschema = self.strict(subschema, whole);
+            }
+        }
+        let has_fields = keywords.contains_key("properties") || keywords.contains_key("allOf");
+        if whole && has_fields && !keywords.contains_key("additionalProperties") {
+            keywords.insert("unevaluatedProperties".to_owned(), false.into());
+        }
+        let is_integer = |kind: &Value| {
+            kind == "integer" || kind.as_array().is_some_and(|kinds| kinds.contains(&"integer".into()))
+        };
+        if keywords.get("type").is_some_and(is_integer) {
+            keywords.insert(NO_FLOAT.to_owned(), true.into());
+        }
+        schema
+    }
+}
+
+const NO_FLOAT: &str = "x-no-float";
+
+/// Typed clients fail to parse `1.0` as an integer.
+struct NoFloat;
+
+impl<'i> Keyword<'i> for NoFloat {
+    fn validate(&self, value: &'i Value) -> Result<(), ValidationError<'i>> {
+        if value.is_f64() { Err(ValidationError::custom(format!("{value} is a float"))) } else { Ok(()) }
+    }
+
+    fn is_valid(&self, value: &'i Value) -> bool {
+        !value.is_f64()
+    }
+}
+
+fn entries(object: &Value) -> impl Iterator<Item = (&str, &Value)> {
+    object.as_object().into_iter().flatten().map(|(name, value)| (name.as_str(), value))
+}
+
+/// Whether a path is one of a template.
+fn leads(template: &str, path: &str) -> bool {
+    let (template, path) = (template.split('/'), path.split('/'));
+    template.clone().count() == path.clone().count()
+        && template.zip(path).all(|(expected, part)| expected.starts_with('{') || expected == part)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn spec() -> ApiSpec {
+        ApiSpec {
+            validators: Arc::default(),
+            document: json!({
+                "paths": {"/v1/things/{thing}": {"get": {"responses": {
+                    "200": {"description": "", "content": {"application/json": {"schema": {"$ref": "#/s/Thing"}}}},
+                    "304": {"description": "Not modified"},
+                    "404": {"description": "Problem `not-found`", "content": {"application/problem+json": {}}},
+                }}}},
+                "s": {"Thing": {"type": "object", "required": ["at", "parts"], "properties": {
+                    "at": {"type": ["string", "null"], "format": "date-time"},
+                    "parts": {"type": "array", "items": {"oneOf": [{"type": "null"}, {"$ref": "#/s/Part"}]}},
+                    "prices": {"type": "object", "additionalProperties": {"type": "integer"}},
+                    "flat": {"allOf": [
+                        {"type": "object", "properties": {"a": {"type": "string", "format": "uuid"}}},
+                        {"type": "object", "properties": {"b": {"type": "boolean"}}},
+                    ]},
+                }}, "Part": {"type": "string", "enum": ["a", "b"]}},
+            }),
+        }
+    }
+
+    fn get(status: u16, media_type: &str, body: &Value) -> Result<(), String> {
+        spec().check(&Answered { method: "GET", path: "/v1/things/7", status, media_type, body })
+    }
+
+    #[test]
+    fn an_answer_as_it_was_announced_is_fine() {
+        let body = json!({"at": "2026-03-01T11:00:00Z", "parts": ["a", null], "prices": {"x": 3},
+            "flat": {"a": uuid::Uuid::nil(), "b": true}});
+        assert_eq!(get(200, "application/json", &body), Ok(()));
+        assert_eq!(get(304, "", &Value::Null), Ok(()));
+        let problem = json!({"type": "urn:usher:problem:not-found"});
+        assert_eq!(get(404, "application/problem+json", &problem), Ok(()));
+    }
+
+    #[test]
+    fn whatever_was_not_announced_is_told_with_its_place() {
+        for (body, place, culprit) in [
+            (json!({"at": null}), "body:", "parts"),
+            (json!({"at": null, "parts": [], "more": 1}), "body:", "more"),
+            (json!({"at": "yesterday", "parts": []}), "body/at:", "date-time"),
+            (json!({"at": null, "parts": ["c"]}), "body/parts/0:", "\"c\""),
+            (json!({"at": null, "parts": [], "prices": {"x": "3"}}), "body/prices/x:", "integer"),
+            (json!({"at": null, "parts": [], "prices": {"x": 3.0}}), "body/prices/x:", "float"),
+            (json!({"at": null, "parts": [], "flat": {"more": 1}}), "body/flat:", "more"),
+            (json!({"at": null, "parts": [], "flat": {"a": "7"}}), "body/flat/a:", "uuid"),
+            (json!([]), "body:", "object"),
+        ] {
+            let error = get(200, "application/json", &body).unwrap_err();
+            let (reason, _) = error.split_once(": Answered").unwrap();
+            assert!(reason.starts_with(place) && reason.contains(culprit), "{error}");
+        }
+        assert!(get(200, "", &Value::Null).unwrap_err().starts_with("the announced body is missing"));
+        assert!(get(200, "text/plain", &Value::Null).unwrap_err().starts_with("the media type"));
+        assert!(get(418, "", &Value::Null).unwrap_err().starts_with("the status"));
+        let problem = json!({"type": "urn:usher:problem:gone"});
+        assert!(get(404, "application/problem+json", &problem).unwrap_err().contains("is no `gone`"));
+    }
+}

@@ -1,0 +1,114 @@
+//! What is asked over one connection.
+
+use std::convert::Infallible;
+use std::future::{Ready, ready};
+use std::task::{Context, Poll};
+
+use axum::Router;
+use axum::extract::{ConnectInfo, Request};
+use axum::http::{HeaderValue, Method, Version, header};
+use axum::response::{IntoResponse, Response};
+use axum::routing::future::RouteFuture;
+use axum::serve::IncomingStream;
+use futures::future::{BoxFuture, Either};
+use tower::Service;
+
+use super::acceptor::{Acceptor, too_many_connections};
+use crate::middleware::{REQUEST_ID, request_id};
+use crate::operations::Readiness;
+use crate::peer::Peer;
+use crate::stall::Asked;
+
+/// Makes a [`Connection`] of each connection.
+pub(super) struct MakeConnection {
+    router: Router,
+    readiness: Readiness,
+}
+
+impl MakeConnection {
+    pub(super) fn new(router: Router, readiness: Readiness) -> Self {
+        // Made ready once, instead of for each request.
+        Self { router: router.with_state(()), readiness }
+    }
+}
+
+impl Service<IncomingStream<'_, Acceptor>> for MakeConnection {
+    type Response = Connection;
+    type Error = Infallible;
+    type Future = Ready<Result<Connection, Infallible>>;
+
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn call(&mut self, stream: IncomingStream<'_, Acceptor>) -> Self::Future {
+        let connection = stream.io();
+        ready(Ok(Connection {
+            router: self.router.clone(),
+            readiness: self.readiness.clone(),
+            peer: Peer::at(*stream.remote_addr()),
+            asked: connection.asked().clone(),
+            short: connection.is_hurried(),
+        }))
+    }
+}
+
+/// Answers the requests of one connection.
+#[derive(Clone)]
+pub(super) struct Connection {
+    router: Router,
+    readiness: Readiness,
+    peer: Peer,
+    asked: Asked,
+    /// Whether there is room for something short only.
+    short: bool,
+}
+
+impl Service<Request> for Connection {
+    type Response = Response;
+    type Error = Infallible;
+    type Future = Either<RouteFuture<Infallible>, BoxFuture<'static, Result<Response, Infallible>>>;
+
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn call(&mut self, mut request: Request) -> Self::Future {
+        self.asked.note(true);
+        request.extensions_mut().insert(ConnectInfo(self.peer));
+        // Who is told that the connection ends sends nothing more over it, while
+        // another request is already on its way when it ends without a word.
+        if self.short || self.readiness.is_leaving() {
+            let is_let_in = !self.short || is_short(&request);
+            return Either::Right(Box::pin(answer_last(self.router.clone(), request, is_let_in)));
+        }
+        Either::Left(self.router.call(request))
+    }
+}
+
+/// Answers who is let in, and refuses who is not; then the connection ends.
+async fn answer_last(
+    mut router: Router,
+    mut request: Request,
+    is_let_in: bool,
+) -> Result<Response, Infallible> {
+    // Other instances send commands over HTTP/2, many over one connection.
+    let ends = request.version() < Version::HTTP_2;
+    let mut response = if is_let_in {
+        router.call(request).await?
+    } else {
+        let id = request_id(request.headers_mut());
+        ([(REQUEST_ID, id)], too_many_connections()).into_response()
+    };
+    if ends {
+        response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+    }
+    Ok(response)
+}
+
+/// Commands, and what tells operators how it is here.
+fn is_short(request: &Request) -> bool {
+    let path = request.uri().path();
+    let asks = matches!(*request.method(), Method::GET | Method::HEAD);
+    !asks || path.starts_with("/health/") || path == "/metrics"
+}

@@ -1,0 +1,172 @@
+//! Room at the end of a file, made before it is needed: a durable write takes
+//! many times as long where the file has to grow for it.
+
+use std::fs::File;
+use std::io;
+use std::os::unix::fs::FileExt;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::thread::{self, JoinHandle};
+
+use tracing::warn;
+
+use super::storage::{Aligned, BLOCK};
+
+/// Differs from the module path because operators' log filters match on it.
+const LOG_TARGET: &str = "usher_log::embedded::room";
+
+/// How much room there is when nothing is written, in bytes.
+const AHEAD: u64 = 4 * 1024 * 1024;
+/// How much is made at once, in bytes: the disk has other writes to do.
+const PIECE: usize = 256 * 1024;
+
+/// A file that is longer than what is written in it: zeros stand behind.
+#[derive(Debug)]
+pub(super) struct PreallocatedFile {
+    shared: Arc<Shared>,
+    maker: Option<JoinHandle<()>>,
+}
+
+#[derive(Debug)]
+struct Shared {
+    file: File,
+    /// Where the file ends.
+    end: AtomicU64,
+    /// Whoever moves its end holds this, or room would be made over what was
+    /// just written.
+    moving: Mutex<()>,
+    /// Up to where something is written; 0 before the first write.
+    written: AtomicU64,
+    ended: AtomicBool,
+}
+
+impl PreallocatedFile {
+    /// Changes nothing in `file` before it is cut and written.
+    pub(super) fn new(file: File) -> io::Result<Self> {
+        let shared = Arc::new(Shared {
+            file,
+            end: AtomicU64::new(0),
+            moving: Mutex::default(),
+            written: AtomicU64::new(0),
+            ended: AtomicBool::new(false),
+        });
+        let making = Arc::clone(&shared);
+        let maker = thread::Builder::new().name("usher-log-room".to_owned()).spawn(move || making.make())?;
+        Ok(Self { shared, maker: Some(maker) })
+    }
+
+    pub(super) fn file(&self) -> &File {
+        &self.shared.file
+    }
+
+    /// Writes whole blocks, one call after the other.
+    pub(super) fn write(&self, position: u64, blocks: &[u8]) -> io::Result<()> {
+        let shared = &self.shared;
+        let end = position + blocks.len() as u64;
+        let grows = end > shared.end.load(Ordering::Acquire);
+        let moving = grows.then(|| shared.moving());
+        shared.file.write_all_at(blocks, position)?;
+        let file_end = shared.end.fetch_max(end, Ordering::Release);
+        drop(moving);
+        shared.written.store(end, Ordering::Release);
+        if file_end < end + AHEAD / 2 {
+            self.wake_maker();
+        }
+        Ok(())
+    }
+
+    /// Forgets everything from `size` on.
+    pub(super) fn cut(&self, size: u64) -> io::Result<()> {
+        let _moving = self.shared.moving();
+        self.shared.written.store(0, Ordering::Release);
+        self.shared.file.set_len(size)?;
+        self.shared.file.sync_data()?;
+        // The block that the end is in is written again as a whole.
+        self.shared.end.store(size.next_multiple_of(BLOCK as u64), Ordering::Release);
+        Ok(())
+    }
+
+    fn wake_maker(&self) {
+        if let Some(maker) = &self.maker {
+            maker.thread().unpark();
+        }
+    }
+}
+
+impl Drop for PreallocatedFile {
+    fn drop(&mut self) {
+        self.shared.ended.store(true, Ordering::Release);
+        self.wake_maker();
+        // The file is closed when both have let go of it.
+        if let Some(maker) = self.maker.take() {
+            drop(maker.join());
+        }
+    }
+}
+
+impl Shared {
+    fn moving(&self) -> MutexGuard<'_, ()> {
+        self.moving.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Makes room until the file is closed.
+    fn make(&self) {
+        let mut zeros = Aligned::new(PIECE);
+        while !self.ended.load(Ordering::Acquire) {
+            let written = self.written.load(Ordering::Acquire);
+            if written == 0 || self.end.load(Ordering::Acquire) >= written + AHEAD {
+                thread::park();
+                continue;
+            }
+            let _moving = self.moving();
+            // The file was cut meanwhile.
+            if self.written.load(Ordering::Acquire) == 0 {
+                continue;
+            }
+            let position = self.end.load(Ordering::Acquire);
+            if let Err(fault) = self.file.write_all_at(zeros.bytes(), position) {
+                warn!(
+                    target: LOG_TARGET, %fault,
+                    "log file preallocation failed; appends will be slower, until space runs out"
+                );
+                return;
+            }
+            self.end.store(position + PIECE as u64, Ordering::Release);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn room_is_made_before_it_is_needed_and_never_over_what_is_written() {
+        const BLOCKS: u64 = 4_000;
+        let (file, size) = (tempfile::tempfile().unwrap(), BLOCK as u64);
+        let preallocated = PreallocatedFile::new(file.try_clone().unwrap()).unwrap();
+        preallocated.cut(0).unwrap();
+        let of = |block: u64| vec![u8::try_from(block % 255 + 1).unwrap(); BLOCK];
+        for block in 0..BLOCKS {
+            preallocated.write(block * size, &of(block)).unwrap();
+        }
+        while preallocated.shared.end.load(Ordering::Acquire) < BLOCKS * size + AHEAD / 2 {
+            thread::yield_now();
+        }
+        drop(preallocated);
+        assert!(file.metadata().unwrap().len() >= BLOCKS * size + AHEAD / 2);
+        let mut read = vec![0; BLOCK];
+        for block in 0..BLOCKS {
+            file.read_exact_at(&mut read, block * size).unwrap();
+            assert!(read == of(block), "block {block} of {BLOCKS}");
+        }
+    }
+
+    #[test]
+    fn a_file_that_is_only_read_is_not_changed() {
+        let file = tempfile::tempfile().unwrap();
+        file.set_len(10).unwrap();
+        drop(PreallocatedFile::new(file.try_clone().unwrap()).unwrap());
+        assert_eq!(file.metadata().unwrap().len(), 10);
+    }
+}

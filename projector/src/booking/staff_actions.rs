@@ -1,0 +1,154 @@
+//! What operators did in an opening, by the log.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use usher_events::event::{Event, PolicyChanged};
+use usher_events::ids::SeatId;
+use usher_events::plan::Showing;
+use usher_events::time::Timestamp;
+
+use crate::store::Located;
+
+/// How many acts of an opening are shown, the newest.
+pub const STAFF_ACTIONS_SHOWN: usize = 200;
+
+/// One act of an operator.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StaffAction {
+    /// When.
+    pub at: Timestamp,
+    /// The name of the operator's key.
+    pub by: String,
+    /// The event's type.
+    pub what: String,
+    /// What a person would ask next, e.g. the new capacity; may be empty.
+    pub detail: String,
+}
+
+impl StaffAction {
+    /// The act that `located` is; none when no operator caused it.
+    pub(super) fn of(located: &Located) -> Option<Self> {
+        let (by, reason) = located.by_and_why()?;
+        let event = &located.event;
+        // They stand with their bookings: one full hall would leave room for nothing else here.
+        if matches!(**event, Event::CheckedIn(_)) {
+            return None;
+        }
+        // What was done, and why.
+        let said = [detail(event), reason.to_owned()].into_iter().filter(|said| !said.is_empty());
+        let detail = said.collect::<Vec<_>>().join(": ");
+        Some(Self { at: event.at(), by: by.to_owned(), what: event.kind().to_owned(), detail })
+    }
+}
+
+fn detail(event: &Event) -> String {
+    match event {
+        Event::PolicyChanged(event) => changed_rules(event),
+        Event::MessageChanged(event) => event.message.clone().unwrap_or_default(),
+        Event::OpeningRescheduled(event) => {
+            let drains = event.drains_at.map(|at| format!(", drains {at}")).unwrap_or_default();
+            format!("{}, opens {}{drains}, closes {}", event.title, event.opens_at, event.closes_at)
+        }
+        Event::VisitorsAdmitted(event) => event.admitted.len().to_string(),
+        Event::PlanAdded(event) => event.name.to_string(),
+        Event::ShowingAdded(event) => event.showing.showing.to_string(),
+        Event::ShowingChanged(event) => {
+            let Showing { showing, title, starts_at, cancelled, .. } = &event.showing;
+            let cancelled = if *cancelled { ", called off" } else { "" };
+            format!("{showing}: {title}, {starts_at}{cancelled}")
+        }
+        Event::SeatsBlocked(event) => {
+            format!("{}: {} ({})", event.showing, listed(&event.seats), event.reason)
+        }
+        Event::SeatsUnblocked(event) => format!("{}: {}", event.showing, listed(&event.seats)),
+        Event::BookingCancelled(event) => event.booking.to_string(),
+        Event::BookingMoved(event) => {
+            let blocked = event.blocked.as_ref().map(|why| format!(" ({why})")).unwrap_or_default();
+            format!("{}: {} → {}{blocked}", event.showing, listed(&event.left), listed(&event.taken))
+        }
+        Event::HallChanged(event) => format!("{}: {}", event.showing.showing, event.showing.plan),
+        Event::HouseSeatsReleased(event) => {
+            let seats: Vec<_> = event
+                .unblocked
+                .iter()
+                .filter(|seat| !event.showing.released.contains(seat))
+                .chain(&event.showing.released)
+                .cloned()
+                .collect();
+            format!("{}: {}", event.showing.showing, listed(&seats))
+        }
+        Event::RefundPaid(event) => event.payment_reference.to_string(),
+        Event::OpeningScheduled(_)
+        | Event::CheckedIn(_)
+        | Event::OpeningOpened(_)
+        | Event::OpeningPaused(_)
+        | Event::OpeningResumed(_)
+        | Event::OpeningDrained(_)
+        | Event::OpeningClosed(_)
+        | Event::RefusalsCounted(_)
+        | Event::VisitorJoined(_)
+        | Event::TicketMoved(_)
+        | Event::VisitorLeft(_)
+        | Event::LobbyClosed(_)
+        | Event::DrawHeld(_)
+        | Event::AdmissionsExpired(_)
+        | Event::VisitorsWentAway(_)
+        | Event::VisitorsReturned(_)
+        | Event::VisitorEntered(_)
+        | Event::VisitsEnded(_)
+        | Event::SeatsHeld(_)
+        | Event::HoldSwapped(_)
+        | Event::HoldExtended(_)
+        | Event::PaymentStarted(_)
+        | Event::PaymentEnded(_)
+        | Event::HoldReleased(_)
+        | Event::HoldsExpired(_)
+        | Event::BookingConfirmed(_)
+        | Event::RefundDue(_)
+        | Event::WriterClaimed(_)
+        | Event::KeysChanged(_)
+        | Event::WriterAlive(_) => String::new(),
+    }
+}
+
+/// The first seats of a list, and how many more there are.
+fn listed(seats: &[SeatId]) -> String {
+    const SHOWN: usize = 12;
+    let first = seats.iter().take(SHOWN).map(SeatId::as_str).collect::<Vec<_>>().join(" ");
+    let more = seats.len().saturating_sub(SHOWN);
+    if more > 0 { format!("{first} and {more} more") } else { first }
+}
+
+/// Each rule that changed with what it is now, e.g. `capacity 300`.
+fn changed_rules(event: &PolicyChanged) -> String {
+    let rules = serde_json::to_value(&event.policy).unwrap_or_default();
+    let told = event.changed.iter().map(|rule| match rules.get(rule) {
+        // A rule that is not written is as it is by default.
+        None => format!("{rule} by default"),
+        Some(Value::Null) => format!("{rule} none"),
+        Some(Value::String(value)) => format!("{rule} {value}"),
+        Some(value) => format!("{rule} {value}"),
+    });
+    told.collect::<Vec<_>>().join(", ")
+}
+
+#[cfg(test)]
+mod tests {
+    use usher_events::policy::{Join, Policy};
+
+    use super::*;
+
+    #[test]
+    fn a_change_of_the_rules_names_those_that_changed_and_no_others() {
+        let told = |policy: Policy, changed: &[&str]| {
+            let changed = changed.iter().map(ToString::to_string).collect();
+            detail(&PolicyChanged { at: Timestamp(0), policy, changed }.into())
+        };
+        let policy = Policy { stay_for_s: 90, join: Join::Claim, ..Policy::default() };
+        assert_eq!(told(policy.clone(), &["stay_for_s"]), "stay_for_s 90");
+        assert_eq!(
+            told(policy, &["admissions_per_minute", "join", "no_single_seat"]),
+            "admissions_per_minute none, join claim, no_single_seat by default"
+        );
+    }
+}

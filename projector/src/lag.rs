@@ -1,0 +1,282 @@
+//! How far projections are behind the log, seen from outside of their loops:
+//! one that hangs in a step says nothing of itself. A projection whose partition is
+//! assigned to another instance is paused, and reports nothing.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use futures::future::join_all;
+use tokio::sync::Notify;
+use tokio::time::MissedTickBehavior;
+use tokio_util::sync::CancellationToken;
+use usher_log::record::Offset;
+use usher_log::{Log, Partition};
+
+/// How often to look where the log ends.
+const LOOK_EVERY: Duration = Duration::from_secs(1);
+/// A projection that has something to do stands still when it has not moved
+/// for so long. Only the draw of a great lobby takes seconds.
+const STILL_AFTER: Duration = Duration::from_secs(15);
+
+/// The standings of all projections of a process.
+pub(crate) type LagTrackers = Arc<Mutex<Vec<Arc<LagTracker>>>>;
+
+/// Where one projection of one partition is.
+pub(crate) struct LagTracker {
+    projection: &'static str,
+    partition: Partition,
+    progress: Mutex<Progress>,
+    reassigned: Notify,
+}
+
+struct Progress {
+    /// Whether this instance projects the partition.
+    assigned: bool,
+    /// Ends the projection's loop when the partition is revoked.
+    revoked: CancellationToken,
+    /// The next offset to apply; none before the checkpoint was read.
+    position: Option<Offset>,
+    /// Where the log ended when somebody looked; none when nobody has.
+    end: Option<Offset>,
+    /// Whether it has once had all that was in the log.
+    had_all: bool,
+    /// When it moved, or had nothing to do, for the last time.
+    moved_at: Instant,
+    /// What keeps it from moving, if it knows.
+    trouble: Option<String>,
+    /// Why it stands still until somebody acts.
+    stopped: Option<String>,
+}
+
+impl Progress {
+    fn new(assigned: bool) -> Self {
+        let (revoked, moved_at) = (CancellationToken::new(), Instant::now());
+        Self {
+            assigned,
+            revoked,
+            position: None,
+            end: None,
+            had_all: false,
+            moved_at,
+            trouble: None,
+            stopped: None,
+        }
+    }
+
+    /// How many records it is behind, if that is known.
+    fn lag(&self) -> Option<u64> {
+        Some(self.end?.saturating_sub(self.position?))
+    }
+
+    /// Its position, or the log's end, is another.
+    fn is_looked_at(&mut self) {
+        self.had_all |= self.lag() == Some(0);
+    }
+}
+
+/// Adds a projection to `standings`, assigned like the others of its partition.
+pub(crate) fn register(
+    trackers: &mut Vec<Arc<LagTracker>>,
+    projection: &'static str,
+    partition: Partition,
+) -> Arc<LagTracker> {
+    let tracker = Arc::new(LagTracker::new(projection, partition));
+    let sibling = trackers.iter().find(|other| other.partition == partition);
+    tracker.progress().assigned = sibling.is_none_or(|sibling| sibling.progress().assigned);
+    trackers.push(Arc::clone(&tracker));
+    tracker
+}
+
+impl LagTracker {
+    fn new(projection: &'static str, partition: Partition) -> Self {
+        Self { projection, partition, progress: Mutex::new(Progress::new(true)), reassigned: Notify::new() }
+    }
+
+    /// Pauses the projection unless its partition is among `partitions`.
+    pub(crate) fn assign(&self, partitions: &BTreeSet<Partition>) {
+        let (mut progress, assigned) = (self.progress(), partitions.contains(&self.partition));
+        if progress.assigned != assigned {
+            std::mem::replace(&mut *progress, Progress::new(assigned)).revoked.cancel();
+            self.reassigned.notify_one();
+        }
+    }
+
+    /// Waits until the partition is assigned; none after `shutdown`. The token is
+    /// cancelled when the partition is revoked, and at shutdown.
+    pub(crate) async fn next_assignment(&self, shutdown: &CancellationToken) -> Option<CancellationToken> {
+        while !shutdown.is_cancelled() {
+            if let Some(mut progress) = self.if_assigned() {
+                progress.revoked = shutdown.child_token();
+                return Some(progress.revoked.clone());
+            }
+            // Alerts take the maximum over instances, so a stale value would keep them firing.
+            for gauge in
+                ["usher_projection_lag", "usher_projection_still_seconds", "usher_projection_stopped"]
+            {
+                metrics::gauge!(gauge, &self.labels()).set(0.0);
+            }
+            shutdown.run_until_cancelled(self.reassigned.notified()).await;
+        }
+        None
+    }
+
+    fn labels(&self) -> [(&'static str, String); 2] {
+        [("projection", self.projection.to_owned()), ("partition", self.partition.to_string())]
+    }
+
+    fn if_assigned(&self) -> Option<MutexGuard<'_, Progress>> {
+        Some(self.progress()).filter(|progress| progress.assigned)
+    }
+
+    fn progress(&self) -> MutexGuard<'_, Progress> {
+        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Its checkpoint is there.
+    pub(crate) fn is_at(&self, position: Offset) {
+        let mut progress = self.progress();
+        if progress.position != Some(position) {
+            progress.position = Some(position);
+            progress.moved_at = Instant::now();
+            progress.is_looked_at();
+        }
+    }
+
+    /// Nothing is wrong with it.
+    pub(crate) fn goes_on(&self) {
+        let mut progress = self.progress();
+        (progress.trouble, progress.stopped) = (None, None);
+    }
+
+    /// Something is away, and it tries again.
+    pub(crate) fn is_troubled(&self, why: &str) {
+        self.progress().trouble = Some(why.to_owned());
+    }
+
+    /// It stands still until somebody acts.
+    pub(crate) fn is_stopped(&self, why: String) {
+        self.progress().stopped = Some(why);
+    }
+
+    /// Why it stands still until somebody acts, if it does.
+    pub(crate) fn stopped(&self) -> Option<String> {
+        self.if_assigned()?.stopped.clone()
+    }
+
+    /// How many records it is behind the log, if that is known.
+    pub(crate) fn lag(&self) -> Option<u64> {
+        self.if_assigned()?.lag()
+    }
+
+    /// Whether it has once had all that was in the log. Each remembers it for itself: while
+    /// people buy, there is no moment at which all of them have everything, least of all where
+    /// another projector moves the same views, and this one sees them only now and then.
+    pub(crate) fn has_had_all(&self) -> bool {
+        self.if_assigned().is_none_or(|progress| progress.had_all)
+    }
+
+    /// Why it stands still, though there is something to do.
+    pub(crate) fn stands_still(&self) -> Option<String> {
+        let progress = self.if_assigned()?;
+        let still = progress.moved_at.elapsed();
+        if still < STILL_AFTER || progress.lag() == Some(0) || progress.stopped.is_some() {
+            return None;
+        }
+        let Self { projection, partition, .. } = self;
+        let why = progress.trouble.as_deref().unwrap_or("neither its store nor the log has answered");
+        let lag = progress.lag().map_or_else(String::new, |lag| format!("is {lag} behind the log and "));
+        Some(format!(
+            "{projection} of partition {partition} {lag}has not moved for {} s: {why}",
+            still.as_secs()
+        ))
+    }
+
+    /// The log ended at `end`.
+    fn log_ends(&self, end: Offset) {
+        let Some(mut progress) = self.if_assigned() else { return };
+        progress.end = Some(end);
+        progress.is_looked_at();
+        let Some(lag) = progress.lag() else { return };
+        if lag == 0 {
+            progress.moved_at = Instant::now();
+        }
+        let labels = self.labels();
+        #[allow(clippy::cast_precision_loss, reason = "a gauge")]
+        metrics::gauge!("usher_projection_lag", &labels).set(lag as f64);
+        metrics::gauge!("usher_projection_still_seconds", &labels)
+            .set(progress.moved_at.elapsed().as_secs_f64());
+    }
+}
+
+/// Looks where the log ends, and tells each of `standings`, for ever.
+pub(crate) async fn look(log: Arc<dyn Log>, trackers: LagTrackers) {
+    let mut ticks = tokio::time::interval(LOOK_EVERY);
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        ticks.tick().await;
+        let mut assigned = trackers.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        assigned.retain(|tracker| tracker.progress().assigned);
+        let partitions: BTreeSet<_> = assigned.iter().map(|tracker| tracker.partition).collect();
+        let ends = join_all(partitions.iter().map(|partition| log.end(*partition))).await;
+        let ends: BTreeMap<_, _> = partitions.into_iter().zip(ends).collect();
+        for tracker in assigned {
+            // Where the log is away, nobody knows whether there is something to do.
+            if let Some(Ok(end)) = ends.get(&tracker.partition) {
+                tracker.log_ends(*end);
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A projection that moved so long ago.
+    fn tracker(ago: Duration) -> LagTracker {
+        let tracker = LagTracker::new("booking", 3);
+        tracker.is_at(10);
+        tracker.progress().moved_at -= ago;
+        tracker
+    }
+
+    #[test]
+    fn who_has_something_to_do_and_does_not_move_stands_still_and_says_why() {
+        let still = tracker(STILL_AFTER);
+        still.log_ends(12);
+        let said = still.stands_still().unwrap();
+        let expected = "booking of partition 3 is 2 behind the log and has not moved for 15 s: ";
+        assert_eq!(said, format!("{expected}neither its store nor the log has answered"));
+        still.is_troubled("Postgres: it is full");
+        assert_eq!(still.stands_still().unwrap(), format!("{expected}Postgres: it is full"));
+        still.is_at(11);
+        assert_eq!(still.stands_still(), None);
+    }
+
+    #[test]
+    fn a_projection_added_later_leaves_other_instances_partitions_alone() {
+        let mut trackers = Vec::new();
+        register(&mut trackers, "booking", 3).assign(&BTreeSet::from([2]));
+        assert!(register(&mut trackers, "webhooks", 3).if_assigned().is_none());
+    }
+
+    #[test]
+    fn who_has_nothing_to_do_does_not_stand_still() {
+        let idle = tracker(STILL_AFTER);
+        idle.log_ends(10);
+        assert_eq!((idle.stands_still(), idle.lag()), (None, Some(0)));
+        idle.log_ends(11);
+        assert_eq!((idle.stands_still(), idle.lag()), (None, Some(1)), "it has just come");
+    }
+
+    #[test]
+    fn who_has_had_the_whole_log_is_caught_up_whatever_has_come_since() {
+        let other_is_faster = tracker(Duration::ZERO);
+        other_is_faster.log_ends(12);
+        assert!(!other_is_faster.has_had_all(), "two are missing");
+        other_is_faster.is_at(13);
+        other_is_faster.log_ends(20);
+        assert!(other_is_faster.has_had_all());
+    }
+}

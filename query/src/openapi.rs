@@ -1,0 +1,22 @@
+//! What the OpenAPI document of queries says beside the routes themselves.
+
+use usher_http::openapi::{self, Common};
+use utoipa::openapi::OpenApi;
+
+const COMMON: Common = Common {
+    any: &[
+        ("400", "Problem `malformed` identifies the parameter"),
+        (
+            "503",
+            "Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; \
+             `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After`",
+        ),
+    ],
+    with_credentials: &[("401", "Problem `unauthorized`: unknown credentials")],
+    with_body: &[],
+};
+
+/// Completes what the routes say of themselves.
+pub(crate) fn complete(openapi: &mut OpenApi) {
+    openapi::complete(openapi, &COMMON);
+}
