@@ -190,7 +190,7 @@ start_postgres() {
     fi
     unset PGPASSWORD
     exec "$2/postgres" -D "$1/data" -c listen_addresses=127.0.0.1 -c port="$3" \
-      -c unix_socket_directories= -c dynamic_shared_memory_type=mmap -c max_connections=200'
+      -c unix_socket_directories= -c dynamic_shared_memory_type=mmap -c max_connections=400'
   PGPASSWORD=$POSTGRES_PASSWORD spawn postgres "$POSTGRES_HOME" \
     "${as[@]}" bash -c "$script" postgres "$POSTGRES_HOME" "$bin" "$POSTGRES_PORT"
 }
@@ -212,7 +212,7 @@ await_service() {
       show_log "$name"
       fail "$name does not serve after $START_SECONDS s"
     fi
-    sleep 0.1
+    sleep 0.2
   done
 }
 

@@ -21,11 +21,14 @@ load() {
   # shellcheck source=/dev/null
   . "$DIR/layout"
 }
+has() { [[ ,$SERVERS, == *,$1,* ]]; }
 services() {
   local n
-  for ((n = 1; n <= BROKERS; n++)); do echo "kafka-$n"; done
-  echo redis
-  echo postgres
+  if has kafka; then
+    for ((n = 1; n <= BROKERS; n++)); do echo "kafka-$n"; done
+  fi
+  if has redis; then echo redis; fi
+  if has postgres; then echo postgres; fi
 }
 
 port_is_open() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
@@ -101,14 +104,14 @@ lay_out() {
   (
     umask 077
     {
-      printf 'export USHER_KAFKA__BROKERS=%q\n' "$brokers"
-      printf 'export USHER_REDIS__URL=%q\n' "redis://127.0.0.1:$REDIS_PORT/0"
-      printf 'export USHER_POSTGRES__URL=%q\n' \
+      ! has kafka || printf 'export USHER_KAFKA__BROKERS=%q\n' "$brokers"
+      ! has redis || printf 'export USHER_REDIS__URL=%q\n' "redis://127.0.0.1:$REDIS_PORT/0"
+      ! has postgres || printf 'export USHER_POSTGRES__URL=%q\n' \
         "postgres://usher:$POSTGRES_PASSWORD@127.0.0.1:$POSTGRES_PORT/usher"
       printf 'export USHER_STACK=%q\n' "$SELF"
       printf 'export USHER_STACK_DIR=%q\n' "$DIR"
     } >"$DIR/env"
-    declare -p BROKERS REDIS_PORT POSTGRES_PORT KAFKA_PORTS CONTROLLER_PORTS KAFKA_CLUSTER \
+    declare -p SERVERS BROKERS REDIS_PORT POSTGRES_PORT KAFKA_PORTS CONTROLLER_PORTS KAFKA_CLUSTER \
       KAFKA_DIRECTORIES POSTGRES_PASSWORD POSTGRES_HOME |
       sed 's/^declare -[-a-z]* //' >"$DIR/layout.part"
     mv "$DIR/layout.part" "$DIR/layout"
