@@ -2,15 +2,6 @@
 //! librdkafka gives up old records and still delivers younger ones, at offsets
 //! without a gap. `compose/stack run -- cargo test` says where the stack is.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[path = "kafka/cluster.rs"]
-#[allow(dead_code, reason = "some of it is for other tests with brokers of their own")]
-mod cluster;
-#[path = "kafka/place.rs"]
-#[allow(dead_code, reason = "some of it is for tests on the stack's one broker")]
-mod place;
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -21,8 +12,8 @@ use usher_log::tenure::{Cursor, Verdict, named};
 use usher_log::tenure::{Progress, Reign};
 use usher_log::{Log, Report};
 
-use self::cluster::Cluster;
-use self::place::{PATIENCE, Reports, read, record};
+use super::cluster::Cluster;
+use super::place::{PATIENCE, Reports, read, record};
 
 /// How many records are sent every [`BEAT`].
 const BURST: usize = 10;

@@ -1,10 +1,5 @@
 //! The contract of the log port, on the logs that need no server.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-mod contract;
-mod disk;
-
 use std::sync::Arc;
 
 use futures::FutureExt;
@@ -14,7 +9,7 @@ use usher_log::embedded::{EmbeddedLog, OpenError};
 use usher_log::simulated::{Faults, SimulatedLog};
 use usher_log::{AppendError, Log};
 
-use crate::contract::{Sink, burst, takeover};
+use crate::contract::{self, Sink, burst, takeover};
 use crate::disk::Disk;
 
 #[tokio::test]

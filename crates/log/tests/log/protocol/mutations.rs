@@ -5,11 +5,11 @@ use std::time::Instant;
 use stateright::{Checker, Model};
 use usher_log::tenure::CursorRules;
 
-use crate::properties::{
+use super::properties::{
     ANSWERS_TRUE, BEGINS_WITH_ALL, CONFIRMED_COUNTS, IN_ITS_PLACE, NEVER_STUCK, NOTHING_STALE, REFUSALS_TRUE,
     REFUSED_IS_OVER, TAKEOVERS,
 };
-use crate::world::{Bounds, Mint, Protocol};
+use super::world::{Bounds, Mint, Protocol};
 
 /// What is enough to break one rule: takeovers, records of a tenure, faults,
 /// questions.

@@ -5,8 +5,6 @@
 //! [`Reign`]: usher_log::tenure::Reign
 //! [`Cursor`]: usher_log::tenure::Cursor
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
 mod mutations;
 mod node;
 mod properties;

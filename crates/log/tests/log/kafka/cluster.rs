@@ -8,7 +8,7 @@ use rdkafka::consumer::{BaseConsumer, Consumer};
 use tempfile::TempDir;
 use usher_log::kafka::KafkaConfig;
 
-use crate::place::{PATIENCE, config};
+use super::place::{PATIENCE, config};
 
 /// Brokers of one test's own.
 pub(crate) struct Cluster {

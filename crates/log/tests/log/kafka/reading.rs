@@ -10,7 +10,7 @@ use usher_events::time::Timestamp;
 use usher_log::ReadError;
 use usher_log::tenure::{Cursor, Verdict, named};
 
-use crate::place::{PATIENCE, Place, Reports, brokers, read, record};
+use super::place::{PATIENCE, Place, Reports, brokers, read, record};
 
 #[tokio::test]
 async fn a_reader_starts_in_the_middle() {

@@ -1,12 +1,5 @@
 //! A log's file that is only read: while its process writes, and as a copy.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[allow(dead_code, reason = "shared with the contract's tests")]
-mod contract;
-#[allow(dead_code, reason = "shared with the contract's tests")]
-mod disk;
-
 use std::sync::Arc;
 
 use usher_log::Log;

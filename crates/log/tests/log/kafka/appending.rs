@@ -7,7 +7,7 @@ use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::record::MAX_RECORD_BYTES;
 use usher_log::{AppendError, Log, ReadError};
 
-use crate::place::{PATIENCE, Place, Reports, read, record};
+use super::place::{PATIENCE, Place, Reports, read, record};
 
 #[tokio::test]
 async fn a_record_is_read_as_it_was_appended() {

@@ -6,7 +6,7 @@ use usher_log::record::Offset;
 use usher_log::tenure::named;
 use usher_log::tenure::{Progress, Reign};
 
-use crate::world::{Entry, Known, Landed, Mint, Promise, Protocol, Reader};
+use super::world::{Entry, Known, Landed, Mint, Promise, Protocol, Reader};
 
 /// A command that needs no event, and waits for its answer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

@@ -10,7 +10,7 @@ use usher_events::formats;
 use usher_log::Partition;
 use usher_log::kafka::{KafkaConfig, Members, Suggestions};
 
-use crate::place::{PATIENCE, Place, Reports, record};
+use super::place::{PATIENCE, Place, Reports, record};
 
 type Suggested = watch::Receiver<BTreeSet<Partition>>;
 
@@ -174,7 +174,7 @@ impl OtherProcess {
     /// Returns once it has been suggested something.
     fn start(config: &KafkaConfig) -> Self {
         let mut child = Command::new(std::env::current_exe().unwrap())
-            .args(["--exact", "owners::a_member_in_another_process", "--nocapture"])
+            .args(["--exact", "kafka::owners::a_member_in_another_process", "--nocapture"])
             .env(MEMBER, format!("{} {}", config.topic, config.owners_group))
             .stdout(Stdio::piped())
             .stdin(Stdio::piped())
@@ -203,7 +203,7 @@ async fn a_member_in_another_process() {
         topic: topic.to_owned(),
         owners_group: group.to_owned(),
         owners_session: Duration::from_secs(2),
-        ..crate::place::config(6)
+        ..super::place::config(6)
     };
     let member = Suggestions::join(&config).unwrap();
     until(&mut member.watch(), |now| now.len() == 3).await;

@@ -1,15 +1,6 @@
 //! What an outage of all brokers does, and what three brokers need, on
 //! brokers of each test's own.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[path = "kafka/cluster.rs"]
-#[allow(dead_code, reason = "some of it is for other tests with brokers of their own")]
-mod cluster;
-#[path = "kafka/place.rs"]
-#[allow(dead_code, reason = "some of it is for tests on the stack's one broker")]
-mod place;
-
 use std::time::{Duration, Instant};
 
 use rdkafka::ClientConfig;
@@ -21,8 +12,8 @@ use usher_log::kafka::{
 };
 use usher_log::{AppendError, Log};
 
-use self::cluster::Cluster;
-use self::place::{PATIENCE, Reports, read, record};
+use super::cluster::Cluster;
+use super::place::{PATIENCE, Reports, read, record};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {

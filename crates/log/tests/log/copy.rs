@@ -1,12 +1,5 @@
 //! Copies of logs: every record where it was, or where it counts as before.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[allow(dead_code, reason = "shared with the contract's tests")]
-mod contract;
-#[allow(dead_code, reason = "shared with the contract's tests")]
-mod disk;
-
 use std::path::Path;
 use std::sync::Arc;
 

@@ -8,7 +8,7 @@ use rdkafka::admin::AdminOptions;
 use usher_log::kafka::{check_topic, ensure_topics};
 use usher_log::{Log, LogReader, ReadError};
 
-use crate::place::{PATIENCE, Place, Reports, admin, read, record};
+use super::place::{PATIENCE, Place, Reports, admin, read, record};
 
 /// Appends records of 8 KiB: a thousand are several times what is buffered.
 async fn append(log: &dyn Log, partition: u32, offsets: Range<u64>) {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use stateright::Property;
 use usher_log::tenure::Verdict;
 
-use crate::world::{Entry, Known, Landed, Protocol, World};
+use super::world::{Entry, Known, Landed, Protocol, World};
 
 type Rule = (&'static str, fn(&Protocol, &World) -> bool);
 

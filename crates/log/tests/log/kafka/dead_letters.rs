@@ -2,8 +2,8 @@
 
 use usher_log::kafka::{DeadLetter, DeadLetters, KafkaConfig};
 
-use crate::place::{Place, record};
-use crate::topics::made_with;
+use super::place::{Place, record};
+use super::topics::made_with;
 
 fn letter(offset: u64) -> DeadLetter {
     DeadLetter {

@@ -8,8 +8,8 @@ use usher_log::record::Offset;
 use usher_log::tenure::Rules;
 use usher_log::tenure::{Cursor, CursorRules, Stamp, Verdict, named};
 
-use crate::node::{Answer, Node};
-use crate::properties;
+use super::node::{Answer, Node};
+use super::properties;
 
 /// A record: its stamp, and the last record that its writer knew when it was
 /// decided, which stands for all of a history, as a chain of hashes does.

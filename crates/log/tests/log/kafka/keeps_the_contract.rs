@@ -4,8 +4,8 @@ use std::sync::{Arc, Mutex};
 
 use usher_log::Log;
 
-use super::contract;
 use super::place::Place;
+use crate::contract;
 
 /// How many logs the suite asks for.
 const LOGS: usize = 6;

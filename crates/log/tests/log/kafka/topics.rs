@@ -6,7 +6,7 @@ use usher_log::kafka::{
     ensure_topics, repair_topic,
 };
 
-use crate::place::{Place, Reports, admin, config, read, record};
+use super::place::{Place, Reports, admin, config, read, record};
 
 #[tokio::test]
 async fn the_topics_that_migrate_makes_are_fit_for_the_log() {
@@ -145,7 +145,7 @@ pub(crate) async fn made_with(settings: &[(&str, &str)]) -> Place {
     for (name, value) in settings.iter().filter(|(name, _)| *name == "cleanup.policy") {
         topic = topic.set(name, value);
     }
-    let options = AdminOptions::new().operation_timeout(Some(crate::place::PATIENCE));
+    let options = AdminOptions::new().operation_timeout(Some(super::place::PATIENCE));
     let made = admin().create_topics([&topic], &options).await.unwrap();
     assert!(made.iter().all(Result::is_ok), "{made:?}");
     // The broker has it before everybody who asks is told of it.

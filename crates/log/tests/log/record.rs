@@ -1,8 +1,6 @@
 //! The format of what stands beside the event: the embedded log's blob, and
 //! the chain value that makes an opening's history checkable.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
 use std::fs;
 use std::path::Path;
 
