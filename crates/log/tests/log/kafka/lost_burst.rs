@@ -20,8 +20,9 @@ const BURST: usize = 10;
 const BEAT: Duration = Duration::from_millis(2);
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: needs three brokers"]
 async fn records_that_land_behind_lost_ones_are_void_and_end_the_reign() {
-    let cluster = Cluster::start(3);
+    let cluster = Cluster::of_three().await;
     // Longer than the followers need to elect a leader once they may: what is
     // sent just before the first record is given up must live to land.
     let config = KafkaConfig { message_timeout: Duration::from_secs(12), ..cluster.config(1) };
@@ -62,8 +63,9 @@ async fn records_that_land_behind_lost_ones_are_void_and_end_the_reign() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: needs three brokers"]
 async fn a_leader_that_dies_costs_no_tenure_when_records_may_wait_for_the_next() {
-    let cluster = Cluster::start(3);
+    let cluster = Cluster::of_three().await;
     let config = KafkaConfig { message_timeout: PATIENCE, ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let mut writer = Writer::new(&config, 73);

@@ -1,5 +1,5 @@
 //! What an outage of all brokers does, and what three brokers need, on
-//! brokers of each test's own.
+//! private brokers.
 
 use std::time::{Duration, Instant};
 
@@ -17,7 +17,7 @@ use super::place::{PATIENCE, Reports, read, record};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::single().await;
     let config = KafkaConfig { message_timeout: Duration::from_secs(2), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config).unwrap(), Reports::new());
@@ -47,8 +47,9 @@ async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: a long outage"]
 async fn a_reader_that_asks_seldom_is_not_told_of_an_outage_that_is_over() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::single().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config).unwrap(), Reports::new());
@@ -71,8 +72,9 @@ async fn a_reader_that_asks_seldom_is_not_told_of_an_outage_that_is_over() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: a long outage"]
 async fn without_contact_the_last_suggestion_stands_and_leaving_does_not_hang() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::single().await;
     let config = KafkaConfig { owners_session: Duration::from_secs(2), ..cluster.config(4) };
     ensure_topics(&config).await.unwrap();
     let member = Suggestions::join(&config).unwrap();
@@ -99,8 +101,9 @@ async fn without_contact_the_last_suggestion_stands_and_leaving_does_not_hang() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: needs three brokers"]
 async fn on_three_brokers_a_record_is_acknowledged_by_two_at_least() {
-    let cluster = Cluster::start(3);
+    let cluster = Cluster::of_three().await;
     let config = cluster.config(2);
     let facts = ensure_topics(&config).await.unwrap();
     assert_eq!((facts.replicas, facts.min_insync_replicas, facts.warnings), (3, 2, vec![]));
@@ -127,8 +130,9 @@ async fn on_three_brokers_a_record_is_acknowledged_by_two_at_least() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: needs three brokers"]
 async fn the_end_of_a_partition_is_found_at_its_new_leader() {
-    let cluster = Cluster::start(3);
+    let cluster = Cluster::of_three().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config.clone()).unwrap(), Reports::new());
