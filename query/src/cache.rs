@@ -6,8 +6,13 @@ use std::future::Future;
 use std::hash::Hash;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
-use std::time::{Duration, Instant};
+use std::time::Duration;
+#[cfg(not(test))]
+use std::time::Instant;
 
+// Unit tests control the clock.
+#[cfg(test)]
+use tokio::time::Instant;
 use usher_events::ids::OpeningId;
 use usher_log::record::Offset;
 
@@ -205,34 +210,35 @@ mod tests {
         cache.get(&opening(), 0, wanted, read).await.unwrap().value
     }
 
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn many_who_ask_at_once_are_served_by_one_read() {
         let (cache, reads) = (Cache::default(), AtomicU64::new(0));
         let asked = futures::future::join_all((0..100).map(|_| read(&cache, &reads, Wanted::at(0)))).await;
         assert!(asked.into_iter().all(|answer| answer == 1));
     }
 
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn who_asks_for_a_later_position_gets_a_new_read() {
         let (cache, reads) = (Cache::default(), AtomicU64::new(0));
         assert_eq!(read(&cache, &reads, Wanted::at(0)).await, 1);
         assert_eq!(read(&cache, &reads, Wanted::at(2)).await, 2);
     }
 
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn a_change_is_seen_after_it_settled_and_at_once_by_who_wants_the_newest() {
         let (cache, reads) = (Cache::default(), AtomicU64::new(0));
         assert_eq!(read(&cache, &reads, Wanted::at(0)).await, 1);
-        let begun = Instant::now();
         cache.changed(&opening());
         assert_eq!(read(&cache, &reads, Wanted::newest(0)).await, 2);
         cache.changed(&opening());
-        while read(&cache, &reads, Wanted::at(0)).await == 2 {
-            assert!(begun.elapsed() < LIFETIME, "the notice was lost");
-        }
+        assert_eq!(read(&cache, &reads, Wanted::at(0)).await, 2, "the change has not settled");
+        tokio::time::advance(SETTLE).await;
+        assert_eq!(read(&cache, &reads, Wanted::at(0)).await, 3, "the notice was lost");
+        tokio::time::advance(SETTLE).await;
+        assert_eq!(read(&cache, &reads, Wanted::at(0)).await, 3, "age alone did not cause that read");
     }
 
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn a_read_that_failed_or_was_given_up_is_tried_again() {
         let slot = Slot::default();
         slot.get(Wanted::at(0), |_| async { Ok::<_, ()>((1, 1)) }).await.unwrap();
@@ -247,7 +253,7 @@ mod tests {
         assert_eq!(read.await.unwrap().value, 2);
     }
 
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn strangers_who_ask_for_everything_do_not_make_it_grow() {
         let cache = Cache::<u32, u64>::default();
         for key in 0..10_000 {

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use axum::extract::Request;
 use axum::middleware::{Next, from_fn};
@@ -22,6 +22,10 @@ use crate::scenes::{CONCERT, admit, confirm, enter, hold, join, opening, present
 
 /// How long a forwarder waits in these tests.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
+/// A forwarder timeout that outlasts any test.
+const NEVER: Duration = Duration::from_secs(3_600);
+/// When a test gives up on an answer.
+const PATIENCE: Duration = Duration::from_secs(120);
 
 /// An instance that answers on the loopback.
 pub(crate) struct Served {
@@ -236,49 +240,69 @@ async fn bad_owner(closes: bool) -> (String, Arc<AtomicUsize>) {
     (address, connections)
 }
 
-async fn asked_of_a_bad_owner(closes: bool) {
+/// An owner that answers HTTP/2 pings but no request, so that the connection's
+/// keep-alive never ends the wait. Also returns the number of requests.
+async fn hanging_owner() -> (String, Arc<AtomicUsize>) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = format!("http://{}", listener.local_addr().unwrap());
+    let requests = Arc::new(AtomicUsize::new(0));
+    let counted = Arc::clone(&requests);
+    let router = axum::Router::new().fallback(move || {
+        counted.fetch_add(1, Ordering::SeqCst);
+        std::future::pending::<()>()
+    });
+    tokio::spawn(async move { axum::serve(listener, router).await });
+    (address, requests)
+}
+
+async fn asked_of_a_bad_owner(address: &str, timeout: Duration) {
     let log = SimulatedLog::new(PARTITIONS);
-    let (address, connections) = bad_owner(closes).await;
-    let owner = at(&log, 0, &address, TIMEOUT);
-    let other = at(&log, 1, "http://127.0.0.1:1", Duration::from_millis(300));
+    let owner = at(&log, 0, address, TIMEOUT);
+    let other = at(&log, 1, "http://127.0.0.1:1", timeout);
     owner.own_everything().await;
     other.sees_another_owner().await;
-    let asked = Instant::now();
-    let answer = other.refused(join(&visitor('a'))).await;
-    // Long before the connection itself is given up.
-    assert!(asked.elapsed() < Duration::from_secs(4), "{:?}", asked.elapsed());
+    let answer = tokio::time::timeout(PATIENCE, other.refused(join(&visitor('a')))).await;
+    let answer = answer.expect("the forwarder stops waiting");
     assert!(answer.headers.contains_key("retry-after"));
     answer.problem(503, "outcome-unknown");
-    assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
 }
 
 #[tokio::test]
 async fn an_owner_that_does_not_answer_leaves_the_outcome_unknown() {
-    asked_of_a_bad_owner(false).await;
+    let (address, connections) = bad_owner(false).await;
+    asked_of_a_bad_owner(&address, Duration::from_millis(300)).await;
+    until(|| connections.load(Ordering::SeqCst) > 0).await;
+    assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
+}
+
+#[tokio::test]
+async fn the_forwarder_times_out_on_a_connection_that_stays_healthy() {
+    let (address, requests) = hanging_owner().await;
+    asked_of_a_bad_owner(&address, Duration::from_millis(300)).await;
+    assert!(requests.load(Ordering::SeqCst) <= 1, "it is never sent again");
 }
 
 #[tokio::test]
 async fn nobody_waits_for_an_owner_that_was_replaced() {
     let log = SimulatedLog::new(PARTITIONS);
-    let (address, _connections) = bad_owner(false).await;
+    let (address, requests) = hanging_owner().await;
     let silent = at(&log, 0, &address, TIMEOUT);
-    let other = serve(&log, 1).await;
+    let other = at(&log, 1, "http://127.0.0.1:1", NEVER);
     silent.own_everything().await;
     other.sees_another_owner().await;
     let router = other.router.clone();
-    let asked = Instant::now();
     let sent = tokio::spawn(tower::ServiceExt::oneshot(router, join(&visitor('a')).request()));
-    tokio::task::yield_now().await;
+    until(|| requests.load(Ordering::SeqCst) > 0).await;
     other.own_everything().await;
-    let answer = crate::instance::read(sent.await.unwrap().unwrap()).await;
-    answer.problem(503, "outcome-unknown");
-    // Long before the forwarder gives up by itself, or the connection.
-    assert!(asked.elapsed() < Duration::from_secs(4), "{:?}", asked.elapsed());
+    let answer = tokio::time::timeout(PATIENCE, sent).await.expect("the takeover ends the wait");
+    crate::instance::read(answer.unwrap().unwrap()).await.problem(503, "outcome-unknown");
 }
 
 #[tokio::test]
 async fn an_owner_that_breaks_off_leaves_the_outcome_unknown_and_is_not_asked_again() {
-    asked_of_a_bad_owner(true).await;
+    let (address, connections) = bad_owner(true).await;
+    asked_of_a_bad_owner(&address, NEVER).await;
+    assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
 }
 
 /// An owner that answers nobody who asks for an opening that begins with

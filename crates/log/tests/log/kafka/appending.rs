@@ -1,7 +1,7 @@
 //! What becomes of appended records.
 
 use std::net::TcpListener;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::record::MAX_RECORD_BYTES;
@@ -107,10 +107,9 @@ async fn without_a_broker_each_record_is_reported_as_unknown_after_the_message_t
 
 #[tokio::test]
 async fn without_a_broker_the_queue_fills_and_then_refuses_without_waiting() {
-    let (log, mut reports) = (unreachable(PATIENCE), Reports::new());
-    let start = Instant::now();
+    // An append that waited for room would have it after this timeout, and would refuse nothing.
+    let (log, mut reports) = (unreachable(5 * PATIENCE), Reports::new());
     log.append(0, (0..150_000).map(|n| record(1, n)).collect(), &reports.sink);
-    assert!(start.elapsed() < PATIENCE / 4, "appending does not wait for room");
     let refused = reports.take(50_000).await;
     assert_eq!(refused[0].n, 100_000, "what was taken is the beginning");
     assert!(refused.iter().all(|report| matches!(report.outcome, Err(AppendError::Retryable(_)))));

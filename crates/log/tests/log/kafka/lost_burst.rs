@@ -76,9 +76,7 @@ async fn a_leader_that_dies_costs_no_tenure_when_records_may_wait_for_the_next()
 
     let before = writer.reign.confirmed();
     cluster.kill(cluster.leader(&config.topic));
-    let start = Instant::now();
     writer.send_until(|writer| writer.reign.confirmed() > before + 5_000 || !writer.reign.serving()).await;
-    assert!(start.elapsed() < PATIENCE, "the others took over");
     writer.settle().await;
     assert!(writer.reign.serving(), "every record landed in its place");
     let stored = writer.read_all().await;

@@ -95,9 +95,9 @@ async fn without_contact_the_last_suggestion_stands_and_leaving_does_not_hang() 
     drop(tokio::time::timeout(PATIENCE, halved).await.expect("contact is found again").unwrap());
 
     cluster.kill(1);
-    let start = Instant::now();
-    tokio::task::spawn_blocking(|| drop((member, other))).await.unwrap();
-    assert!(start.elapsed() < PATIENCE / 2, "{:?}", start.elapsed());
+    // The broker stays down, so a member that waited for it would never finish.
+    let left = tokio::task::spawn_blocking(|| drop((member, other)));
+    tokio::time::timeout(PATIENCE, left).await.expect("leaving does not wait for the broker").unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]

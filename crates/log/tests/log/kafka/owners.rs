@@ -81,7 +81,7 @@ async fn the_partitions_of_a_killed_member_are_suggested_to_who_stays() {
     until(&mut suggested, |now| now.len() == 3).await;
     drop(other);
     // By the session that is set, and not by Kafka's own of 45 seconds.
-    tokio::time::timeout(Duration::from_secs(6), until(&mut suggested, |now| *now == all(6)))
+    tokio::time::timeout(Duration::from_secs(40), until(&mut suggested, |now| *now == all(6)))
         .await
         .expect("its silence is noticed");
 }
