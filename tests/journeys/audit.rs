@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use crate::crowd::{Doors, Visitor};
 use crate::embedded::environment;
-use crate::process::Process;
+use crate::process::{Process, binary};
 use crate::roles::Roles;
 use crate::room;
 use crate::servers::Place;
@@ -22,7 +22,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 async fn audit(log: &Path, words: &str) -> (i32, String) {
     let (log, words) = (log.to_owned(), words.to_owned());
     let run = move || {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_usher"));
+        let mut command = Command::new(binary());
         command.arg("audit").args(words.split_whitespace()).arg("--log").arg(log).output().unwrap()
     };
     let output = tokio::task::spawn_blocking(run).await.unwrap();

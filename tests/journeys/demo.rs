@@ -6,7 +6,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use crate::own_redis::free_port;
-use crate::process::Process;
+use crate::process::{Process, binary};
 use crate::smoke::{Smoke, Target};
 use crate::{readme, room};
 
@@ -17,7 +17,7 @@ struct Demo(Process);
 impl Demo {
     fn start(port: u16, settings: &[(String, String)]) -> Self {
         let script = concat!(env!("CARGO_MANIFEST_DIR"), "/compose/demo");
-        let binary = ("USHER_BINARY".to_owned(), env!("CARGO_BIN_EXE_usher").to_owned());
+        let binary = ("USHER_BINARY".to_owned(), binary().to_owned());
         // Tests that run as a background job inherit an ignored SIGINT, which bash cannot trap.
         let arguments = ["--default-signal=INT", script, "--port", &port.to_string()];
         Self(Process::start_other("env", &arguments, &[settings, &[binary]].concat()))

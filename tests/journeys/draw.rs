@@ -9,7 +9,7 @@ use usher_events::draw::drawn_order;
 use usher_events::ids::Ticket;
 
 use crate::crowd::{Doors, Visitor};
-use crate::process::{OPERATOR_KEY, Process};
+use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::room;
 
 const VISITORS: usize = 40;
@@ -26,7 +26,7 @@ fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
 /// it said.
 async fn verify(arguments: Vec<String>) -> (bool, String) {
     let run = move || {
-        Command::new(env!("CARGO_BIN_EXE_usher")).arg("verify-draw").args(arguments).output().unwrap()
+        Command::new(binary()).arg("verify-draw").args(arguments).output().unwrap()
     };
     let output = tokio::task::spawn_blocking(run).await.unwrap();
     let said = [output.stdout, output.stderr].concat();

@@ -6,7 +6,7 @@ use std::net::{TcpListener, TcpStream};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use crate::process::{OPERATOR_KEY, Process};
+use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::room;
 
 /// How long a stop may take, whatever a client does; ten seconds are for
@@ -100,7 +100,7 @@ async fn a_stuck_client_does_not_hold_a_stop_up() {
 
 /// Starts a role that cannot start; what it says.
 fn fails(arguments: &[&str], environment: &[(&str, &str)]) -> String {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_usher"));
+    let mut command = Command::new(binary());
     for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("USHER_")) {
         command.env_remove(name);
     }

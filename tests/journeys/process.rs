@@ -2,6 +2,7 @@
 
 use std::fs::File;
 use std::process::{Child, Command, Stdio};
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
@@ -11,6 +12,16 @@ use crate::own_redis::free_port;
 pub(crate) const OPERATOR_KEY: &str = "operator-key-operator-key-operator-key";
 /// How long a process may take to be ready: a loaded machine is slow, not broken.
 const PATIENCE: Duration = Duration::from_secs(120);
+
+/// The binary under test: `USHER_STACK_BINARY` if set, otherwise the one that cargo built. Its
+/// file name must be `usher`, because documented procedures find it through `PATH`.
+pub(crate) fn binary() -> &'static str {
+    static BINARY: LazyLock<String> = LazyLock::new(|| match std::env::var("USHER_STACK_BINARY") {
+        Ok(path) if !path.is_empty() => std::path::absolute(path).unwrap().display().to_string(),
+        _ => env!("CARGO_BIN_EXE_usher").to_owned(),
+    });
+    &BINARY
+}
 
 /// One role, running.
 pub(crate) struct Process {
@@ -36,8 +47,8 @@ impl Process {
 
     /// The same by a program that becomes it.
     pub(crate) fn start_by(program: &[&str], role: &[&str], environment: &[(String, String)]) -> Self {
-        let words = program.iter().chain([&env!("CARGO_BIN_EXE_usher")]).chain(role);
-        Self::run(words.map(|&word| word.to_owned()).collect(), environment)
+        let words = [program, &[binary()], role].concat();
+        Self::run(words.into_iter().map(str::to_owned).collect(), environment)
     }
 
     fn run(words: Vec<String>, environment: &[(String, String)]) -> Self {

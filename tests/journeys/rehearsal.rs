@@ -9,7 +9,7 @@ use usher_events::event::Event;
 use usher_events::ids::SeatId;
 
 use crate::crowd::Doors;
-use crate::process::{OPERATOR_KEY, Process};
+use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::readme::{lines_of, run};
 use crate::roles::{PARTITIONS, Roles};
 use crate::servers::Place;
@@ -47,7 +47,7 @@ async fn the_documented_rehearsal_brings_its_own_usher_and_every_rule_holds() {
         ("--visitors 20000", "--visitors 400 --over 4 --rate 6000 --visit 1 --capacity 120");
     assert!(lines.contains(written) && lines.contains("--html rehearsal.html"), "{lines}");
     let lines = lines.replace(written, &format!("{smaller} --json rehearsal.json"));
-    let lines = lines.replace("cargo run --release --", env!("CARGO_BIN_EXE_usher"));
+    let lines = lines.replace("cargo run --release --", binary());
     let lines = format!("cd {}\n{lines}", dir.path().display());
     let said = tokio::task::block_in_place(|| run(&lines, &[]));
     assert!(said.contains("Verdict: every rule held"), "{said}");

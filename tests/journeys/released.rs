@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::crowd::{Doors, Visitor};
-use crate::process::{OPERATOR_KEY, Process};
+use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::roles::PARTITIONS;
 use crate::servers::Place;
 use crate::shop::Shop;
@@ -317,7 +317,7 @@ async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
             "psql",
             &["--quiet", "--set", "ON_ERROR_STOP=1", "--file", &sql, place.told("USHER_POSTGRES__URL")],
         );
-        let roles = start(env!("CARGO_BIN_EXE_usher"), &place).await;
+        let roles = start(binary(), &place).await;
         let told = read_told(&folder, "roles.json");
         let at = |opening: &str| Doors::new(vec![roles[0].url()], roles[2].url(), opening);
         // Views in Redis are made anew.

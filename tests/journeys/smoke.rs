@@ -3,7 +3,7 @@
 use std::process::{Command, Output};
 
 use crate::own_redis::free_port;
-use crate::process::Process;
+use crate::process::{Process, binary};
 use crate::{embedded, room};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
@@ -52,7 +52,7 @@ impl Smoke {
         let mut command = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/smoke.py"));
         command
             .args(["--url", target.queries, "--commands", target.commands, "--log", target.log])
-            .args(["--usher", env!("CARGO_BIN_EXE_usher"), "--webhook-port", &self.webhook_port.to_string()])
+            .args(["--usher", binary(), "--webhook-port", &self.webhook_port.to_string()])
             .args(options)
             .env_clear()
             .envs(std::env::vars().filter(|(name, _)| !name.starts_with("USHER_")))

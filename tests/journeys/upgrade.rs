@@ -9,12 +9,11 @@ use uuid::Uuid;
 
 use crate::crowd::{Doors, Load, Visitor};
 use crate::outages::complains;
-use crate::process::{OPERATOR_KEY, Process};
+use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::roles::Roles;
 use crate::room;
 use crate::servers::Place;
 
-const NEW: &str = env!("CARGO_BIN_EXE_usher");
 /// Within this something is acknowledged again and again.
 const GOES_ON_WITHIN: Duration = Duration::from_secs(60);
 
@@ -53,12 +52,12 @@ async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_
     load.go_on(100, GOES_ON_WITHIN).await;
 
     for turn in ["the upgrade", "the same again after going back"] {
-        roles.commands[0].replace_by(NEW).await;
+        roles.commands[0].replace_by(binary()).await;
         roles.commands[0].ready().await;
         let said = complains(&roles.commands[0], "versions").await;
         assert!(said.contains("an older usher runs at 127.0.0.1"), "{said}");
         load.go_on(100, GOES_ON_WITHIN).await;
-        roles.commands[1].replace_by(NEW).await;
+        roles.commands[1].replace_by(binary()).await;
         for command in &roles.commands {
             command.ready().await;
         }
@@ -87,7 +86,7 @@ async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_
 #[ignore = "a trial with the binary of a9d1706"]
 async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
-    let _room = room::beside_others().await;
+    let _room = room::alone().await;
     let place = Place::new().await;
     let roles = Roles::start(&place, 1).await;
     let mut older = Process::start_other(&old, &["command"], &place.environment);

@@ -7,7 +7,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use crate::crowd::Doors;
-use crate::process::{OPERATOR_KEY, Process};
+use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::servers::Place;
 use crate::smoke::{Smoke, Target};
 
@@ -112,7 +112,7 @@ impl Site {
     }
 
     fn environment(&self) -> Vec<(String, String)> {
-        let binaries = Path::new(env!("CARGO_BIN_EXE_usher")).parent().unwrap().display();
+        let binaries = Path::new(binary()).parent().unwrap().display();
         let path = ("PATH".to_owned(), format!("{binaries}:{}", std::env::var("PATH").unwrap()));
         self.settings.clone().into_iter().chain([path]).collect()
     }
