@@ -67,7 +67,8 @@ pub(crate) struct Provider {
 pub(crate) const CLIENT: (&str, &str) = ("usher:client", "a secret/with%signs");
 
 impl Provider {
-    pub(crate) async fn open() -> Self {
+    /// Serves from its own thread, because it outlives the runtime of the test that opens it.
+    pub(crate) fn open() -> Self {
         let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256).unwrap();
         let point = key.public_key_raw();
         let encode = |part: &[u8]| URL_SAFE_NO_PAD.encode(part);
@@ -79,9 +80,15 @@ impl Provider {
         let routes = Router::new()
             .route("/keys", get(move || std::future::ready(axum::Json(keys))))
             .route("/token", post(move |headers| std::future::ready(token(&headers, &signing))));
-        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        listener.set_nonblocking(true).unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
-        tokio::spawn(async move { axum::serve(listener, routes).await });
+        std::thread::spawn(move || {
+            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+            runtime.block_on(async move {
+                axum::serve(tokio::net::TcpListener::from_std(listener).unwrap(), routes).await.unwrap();
+            });
+        });
         Self { address }
     }
 }

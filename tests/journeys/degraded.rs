@@ -112,7 +112,7 @@ async fn waiting_room_outlasts(place: &Place, begin_outage: impl FnOnce(), end_o
 #[tokio::test]
 async fn the_waiting_room_works_while_postgres_refuses_connections() {
     let _room = room::beside_others().await;
-    let stack = Stack::up(1);
+    let stack = Stack::postgres();
     let postgres = |action| stack.call(&["service", action, "postgres"]);
     waiting_room_outlasts(&Place::on(&stack.addresses).await, || postgres("stop"), || postgres("start"))
         .await;

@@ -1,9 +1,11 @@
 //! Servers that are away, at the start or later: said clearly, and healed.
 
+use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
 use reqwest::Method;
 use serde_json::json;
+use tokio::sync::Mutex;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::redis::{self, RedisQueues};
 
@@ -11,11 +13,22 @@ use crate::crowd::{Doors, Visitor};
 use crate::process::Process;
 use crate::roles::Roles;
 use crate::room;
-use crate::servers::{Place, Stack};
+use crate::servers::{Place, Shared, Stack};
 use crate::shop::Shop;
 
 /// How long a role may take to notice.
 const NOTICED_WITHIN: Duration = Duration::from_secs(30);
+
+/// The servers that these tests stop, one test at a time.
+static STACK: Shared<Stack> = Shared::new();
+static TURN: Mutex<()> = Mutex::const_new(());
+
+/// Starts the servers, including any that a failed test left stopped.
+fn running(shared: &OnceLock<Stack>) -> &Stack {
+    let stack = shared.get_or_init(|| Stack::up(1));
+    stack.call(&["up"]);
+    stack
+}
 
 /// Waits until the process says of `part` what is `wanted`.
 pub(crate) async fn says(process: &Process, part: &str, well: bool) {
@@ -51,8 +64,10 @@ pub(crate) async fn complains(process: &Process, part: &str) -> String {
 
 #[tokio::test]
 async fn servers_that_go_away_are_named_and_waited_for() {
+    let shared = STACK.handle();
+    let _turn = TURN.lock().await;
     let _room = room::beside_others().await;
-    let stack = Stack::up(1);
+    let stack = running(&shared);
     let place = Place::on(&stack.addresses).await;
     let roles = Roles::start(&place, 1).await;
     let doors = roles.doors("journey");
@@ -115,8 +130,10 @@ async fn servers_that_go_away_are_named_and_waited_for() {
 
 #[tokio::test]
 async fn roles_that_start_before_their_servers_wait_for_them() {
+    let shared = STACK.handle();
+    let _turn = TURN.lock().await;
     let _room = room::beside_others().await;
-    let stack = Stack::up(1);
+    let stack = running(&shared);
     let place = Place::on(&stack.addresses).await;
     for server in ["redis", "postgres"] {
         stack.call(&["service", "stop", server]);
@@ -145,7 +162,7 @@ async fn roles_that_start_before_their_servers_wait_for_them() {
 #[tokio::test]
 async fn queue_views_do_not_wait_for_the_database_that_webhooks_need() {
     let _room = room::beside_others().await;
-    let (stack, shop) = (Stack::up(1), Shop::open().await);
+    let (stack, shop) = (Stack::postgres(), Shop::open().await);
     let mut place = Place::on(&stack.addresses).await;
     place.environment.push(shop.setting());
     let mut migrate = Process::start(&["migrate"], &place.environment);

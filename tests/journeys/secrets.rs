@@ -15,6 +15,7 @@ use crate::own_redis::free_port;
 use crate::process::Process;
 use crate::roles::Roles;
 use crate::room;
+use crate::secured::{BROKERS, Brokers};
 use crate::servers::{Place, Stack};
 
 /// How long anything may take.
@@ -91,37 +92,26 @@ impl Drop for Aws {
 }
 
 /// Three servers that want passwords.
-struct Servers {
-    stack: Stack,
+struct Servers<'a> {
+    brokers: &'a Brokers,
     redis: OwnRedis,
     database: sqlx::PgPool,
-    /// Of the broker's listener with a login.
-    port: u16,
+    postgres: Stack,
 }
 
-impl Servers {
-    async fn up() -> Self {
-        let port = free_port();
-        let module = "org.apache.kafka.common.security.scram.ScramLoginModule";
-        let stack = Stack::with_kafka(
-            &format!(
-                "listeners=SCRAM://127.0.0.1:{port}\nlistener.security.protocol.map=SCRAM:SASL_PLAINTEXT\n\
-                 listener.name.scram.sasl.enabled.mechanisms=SCRAM-SHA-256\n\
-                 listener.name.scram.scram-sha-256.sasl.jaas.config={module} required;\n\
-                 listener.name.scram.connections.max.reauth.ms=3000\n"
-            ),
-            "",
-        );
-        let database = sqlx::PgPool::connect(&stack.addresses[2]).await.unwrap();
+impl<'a> Servers<'a> {
+    async fn up(brokers: &'a Brokers) -> Self {
+        let postgres = Stack::postgres();
+        let database = sqlx::PgPool::connect(&postgres.addresses[2]).await.unwrap();
         database.execute("CREATE ROLE app SUPERUSER LOGIN").await.unwrap();
-        Self { stack, redis: OwnRedis::start(), database, port }
+        Self { brokers, redis: OwnRedis::start(), database, postgres }
     }
 
     /// Kafka: who is connected has to log in again within three seconds.
     fn change_kafka(&self, password: &str) {
         let password = format!("SCRAM-SHA-256=[password={password}]");
         let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
-        self.stack.call(&[&tool[..], &["--entity-name", "usher", "--add-config", &password]].concat());
+        self.brokers.stack.call(&[&tool[..], &["--entity-name", "rotated", "--add-config", &password]].concat());
     }
 
     /// Redis: who is connected is thrown out.
@@ -178,21 +168,25 @@ impl Watcher {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
+    let shared = BROKERS.handle();
     let _room = room::loading().await;
-    let (servers, aws) = (Servers::up().await, Aws::start(free_port()).await);
+    let brokers = shared.get_or_init(Brokers::up);
+    let (servers, aws) = (Servers::up(brokers).await, Aws::start(free_port()).await);
     let secret = |n: u32| json!({"kafka": format!("kafka-{n}"), "redis": format!("redis-{n}"), "postgres": format!("postgres-{n}")});
     servers.change_kafka("kafka-0");
     servers.change_redis("redis-0");
     servers.change_postgres("postgres-0").await;
     aws.create("usher/servers", &secret(0)).await;
 
-    let mut place = Place::on(&servers.stack.addresses).await;
+    let mut addresses = servers.postgres.addresses.clone();
+    addresses[0].clone_from(&brokers.stack.addresses[0]);
+    let mut place = Place::on(&addresses).await;
     let part = |key: &str| format!("{{aws_secret = \"usher/servers\", key = \"{key}\"}}");
     place.tell(&aws.account());
     place.tell(&[
-        ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{}", servers.port)),
+        ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{}", brokers.rotation_port)),
         ("USHER_KAFKA__MECHANISM", "SCRAM-SHA-256".to_owned()),
-        ("USHER_KAFKA__USERNAME", "usher".to_owned()),
+        ("USHER_KAFKA__USERNAME", "rotated".to_owned()),
         ("USHER_KAFKA__PASSWORD", part("kafka")),
         ("USHER_REDIS__URL", format!("redis://usher@{}/0", servers.redis.address)),
         ("USHER_REDIS__PASSWORD", part("redis")),

@@ -14,30 +14,36 @@ use crate::own_redis::free_port;
 use crate::process::Process;
 use crate::roles::{Roles, whole_journey};
 use crate::room;
-use crate::servers::{Place, Stack};
+use crate::servers::{Place, Shared, Stack};
 
 /// How long a fault may take to be told.
 const TOLD_WITHIN: Duration = Duration::from_secs(30);
 /// Signs that addresses, shells and SQL read otherwise.
 const PASSWORD: &str = r#"p@ss:/?#[ ]%25&='"\é"#;
 
+/// One broker for all tests that log in.
+pub(crate) static BROKERS: Shared<Brokers> = Shared::new();
+
 /// The listeners of one broker.
-struct Brokers {
-    stack: Stack,
+pub(crate) struct Brokers {
+    pub(crate) stack: Stack,
     authority: Authority,
     provider: Provider,
     ports: [u16; 5],
+    /// A SCRAM listener without TLS, whose clients must log in again every three seconds.
+    pub(crate) rotation_port: u16,
 }
 
 type Settings = Vec<(&'static str, String)>;
 
 impl Brokers {
-    async fn up() -> Self {
-        let (authority, provider) = (Authority::new(), Provider::open().await);
+    pub(crate) fn up() -> Self {
+        let (authority, provider) = (Authority::new(), Provider::open());
         authority.sign("broker", &["127.0.0.1"]);
         authority.sign("usher", &[]);
         let ports = [(); 5].map(|()| free_port());
         let [tls, mutual, password, scram, token] = ports;
+        let rotation_port = free_port();
         let (keys, trusted) = (authority.file("broker.both.pem"), authority.file("authority.pem"));
         let module = "org.apache.kafka.common.security";
         let escaped = PASSWORD.replace('\\', r"\\").replace('"', "\\\"").replace('\\', r"\\");
@@ -45,8 +51,9 @@ impl Brokers {
         let provided = &provider.address;
         let settings = format!(
             "listeners=TLS://127.0.0.1:{tls},MUTUAL://127.0.0.1:{mutual},PASSWORD://127.0.0.1:{password},\
-             SCRAM://127.0.0.1:{scram},TOKEN://127.0.0.1:{token}\n\
-             listener.security.protocol.map=TLS:SSL,MUTUAL:SSL,PASSWORD:SASL_SSL,SCRAM:SASL_SSL,TOKEN:SASL_SSL\n\
+             SCRAM://127.0.0.1:{scram},TOKEN://127.0.0.1:{token},ROTATION://127.0.0.1:{rotation_port}\n\
+             listener.security.protocol.map=TLS:SSL,MUTUAL:SSL,PASSWORD:SASL_SSL,SCRAM:SASL_SSL,TOKEN:SASL_SSL,\
+             ROTATION:SASL_PLAINTEXT\n\
              ssl.keystore.type=PEM\nssl.keystore.location={keys}\n\
              ssl.truststore.type=PEM\nssl.truststore.location={trusted}\n\
              listener.name.mutual.ssl.client.auth=required\n\
@@ -60,7 +67,10 @@ impl Brokers {
              listener.name.token.oauthbearer.sasl.server.callback.handler.class={module}.oauthbearer.OAuthBearerValidatorCallbackHandler\n\
              listener.name.token.sasl.oauthbearer.jwks.endpoint.url={provided}/keys\n\
              listener.name.token.sasl.oauthbearer.expected.audience=kafka\n\
-             listener.name.token.connections.max.reauth.ms=5000\n"
+             listener.name.token.connections.max.reauth.ms=5000\n\
+             listener.name.rotation.sasl.enabled.mechanisms=SCRAM-SHA-256\n\
+             listener.name.rotation.scram-sha-256.sasl.jaas.config={module}.scram.ScramLoginModule required;\n\
+             listener.name.rotation.connections.max.reauth.ms=3000\n"
         );
         let stack = Stack::with_kafka(&settings, &format!("{provided}/keys"));
         let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
@@ -68,7 +78,7 @@ impl Brokers {
             let user = format!("{mechanism}=[password=a-password]");
             stack.call(&[&tool[..], &["--entity-name", "usher", "--add-config", &user]].concat());
         }
-        Self { stack, authority, provider, ports }
+        Self { stack, authority, provider, ports, rotation_port }
     }
 
     /// What usher is told to come by each way.
@@ -115,34 +125,42 @@ async fn told(stack: &Stack, settings: &Settings) -> Place {
     place
 }
 
+/// Starts a command instance that logs in with `settings`, and has it acknowledge a join.
+async fn joined_by(brokers: &Brokers, settings: &Settings) -> (Process, Doors) {
+    let place = told(&brokers.stack, settings).await;
+    let mut migrate = Process::start(&["migrate"], &place.environment);
+    assert_eq!(migrate.ended().await, Some(0), "{settings:?}: {}", migrate.log());
+    let command = Process::start(&["command"], &place.environment);
+    command.ready().await;
+    let doors = Doors::new(vec![command.url()], command.url(), "journey");
+    doors.schedule(4, 4).await;
+    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    (command, doors)
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_way_to_log_in_with_brokers_leads_to_an_acknowledged_join() {
-    let _room = room::loading().await;
-    let brokers = Brokers::up().await;
-    for settings in brokers.ways() {
-        let place = told(&brokers.stack, &settings).await;
-        let mut migrate = Process::start(&["migrate"], &place.environment);
-        assert_eq!(migrate.ended().await, Some(0), "{settings:?}: {}", migrate.log());
-        let mut command = Process::start(&["command"], &place.environment);
-        command.ready().await;
-        let doors = Doors::new(vec![command.url()], command.url(), "journey");
-        doors.schedule(4, 4).await;
-        assert_eq!(Visitor::new().join(&doors).await.status, 201);
-        if settings.iter().any(|(_, value)| value == "OAUTHBEARER") {
-            // The token is over by then, and the broker has asked for others.
-            tokio::time::sleep(Duration::from_secs(25)).await;
-            assert_eq!(Visitor::new().join(&doors).await.status, 201);
-            let log = command.log();
-            log.lines().filter(|line| line.contains("WARN")).for_each(|line| println!("{line}"));
-        }
-        command.stop().await;
+    let shared = BROKERS.handle();
+    let _room = room::beside_others().await;
+    let brokers = shared.get_or_init(Brokers::up);
+    let [others @ .., token]: [Settings; 6] = brokers.ways().try_into().unwrap();
+    let (mut by_token, doors) = joined_by(brokers, &token).await;
+    // The other logins are tested while the first token expires.
+    let expired = Instant::now() + Duration::from_secs(25);
+    for settings in &others {
+        joined_by(brokers, settings).await.0.stop().await;
     }
+    tokio::time::sleep_until(expired.into()).await;
+    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    by_token.log().lines().filter(|line| line.contains("WARN")).for_each(|line| println!("{line}"));
+    by_token.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
+    let shared = BROKERS.handle();
     let _room = room::beside_others().await;
-    let brokers = Brokers::up().await;
+    let brokers = shared.get_or_init(Brokers::up);
     let [tls, mutual, password, scram, _, token] = brokers.ways().try_into().unwrap();
     let with = |settings: &Settings, changes: &[(&'static str, &str)]| {
         let changes = changes.iter().map(|(name, value)| (*name, (*value).to_owned()));
@@ -239,16 +257,18 @@ async fn secure_postgres(url: &str, authority: &Authority) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_tls() {
-    let _room = room::loading().await;
-    let brokers = Brokers::up().await;
+    let shared = BROKERS.handle();
+    let _room = room::beside_others().await;
+    let brokers = shared.get_or_init(Brokers::up);
     let authority = &brokers.authority;
     for server in ["redis", "postgres"] {
         authority.sign(server, &["localhost", "127.0.0.1"]);
     }
-    secure_postgres(&brokers.stack.addresses[2], authority).await;
+    let postgres = Stack::postgres();
+    secure_postgres(&postgres.addresses[2], authority).await;
     let port = free_port();
     let _redis = SecuredRedis::start(authority, port);
-    let mut place = told(&brokers.stack, &brokers.ways()[4]).await;
+    let mut place = told(&postgres, &brokers.ways()[4]).await;
     let (_, database) = place.told("USHER_POSTGRES__URL").split_once('@').unwrap();
     let (certificate, key) = (authority.file("usher.pem"), authority.file("usher.key"));
     let url = format!("postgres://{database}?sslmode=verify-full&sslcert={certificate}&sslkey={key}");

@@ -1,8 +1,9 @@
 //! The servers of the stack, and a place of one's own in them.
 
 use std::process::Command;
+use std::sync::{Arc, Mutex, OnceLock, Weak};
 
-use sqlx::Executor;
+use sqlx::{Connection, Executor};
 use uuid::Uuid;
 
 use crate::way::Way;
@@ -15,6 +16,8 @@ pub(crate) struct Place {
     pub(crate) topic: String,
 }
 
+const ADDRESSES: [&str; 3] = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"];
+
 fn address(name: &str) -> String {
     std::env::var(name)
         .unwrap_or_else(|_| panic!("{name} is not set: run this through `compose/stack run -- cargo test`"))
@@ -23,17 +26,17 @@ fn address(name: &str) -> String {
 impl Place {
     /// Topics, keys and a database that nobody else uses, on the stack's servers.
     pub(crate) async fn new() -> Self {
-        let addresses = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"].map(address);
-        Self::on(&addresses).await
+        Self::on(&ADDRESSES.map(address)).await
     }
 
     /// The same on the servers of a stack of one's own.
     pub(crate) async fn on([brokers, redis, postgres]: &[String; 3]) -> Self {
         let unique = Uuid::new_v4().simple().to_string();
         let database = format!("journey_{unique}");
-        let server = sqlx::PgPool::connect(postgres).await.expect("Postgres answers");
+        let mut server = sqlx::PgConnection::connect(postgres).await.expect("Postgres answers");
         let create = format!("CREATE DATABASE {database}");
         server.execute(sqlx::AssertSqlSafe(create)).await.expect("a database can be made");
+        server.close().await.unwrap();
         let (base, _) = postgres.rsplit_once('/').expect("a database's address ends in its name");
         let topic = format!("journey-log-{unique}");
         let environment = [
@@ -80,7 +83,25 @@ impl Place {
     }
 }
 
-/// A stack of one's own, taken down in the end.
+/// An expensive fixture that concurrent tests share. The first test that needs it creates it, and
+/// it is dropped with the last handle.
+pub(crate) struct Shared<T>(Mutex<Weak<OnceLock<T>>>);
+
+impl<T> Shared<T> {
+    pub(crate) const fn new() -> Self {
+        Self(Mutex::new(Weak::new()))
+    }
+
+    /// Call this before waiting for a room, so that the fixture survives the wait.
+    pub(crate) fn handle(&self) -> Arc<OnceLock<T>> {
+        let mut current = self.0.lock().unwrap();
+        let handle = current.upgrade().unwrap_or_default();
+        *current = Arc::downgrade(&handle);
+        handle
+    }
+}
+
+/// Private servers, taken down on drop. The common stack supplies those that it does not start.
 pub(crate) struct Stack {
     dir: tempfile::TempDir,
     /// Options for its broker's JVM.
@@ -94,6 +115,16 @@ impl Stack {
         Self::start(&["up", "--brokers", &brokers.to_string()], "")
     }
 
+    /// Only Postgres.
+    pub(crate) fn postgres() -> Self {
+        Self::start(&["up", "--only", "postgres"], "")
+    }
+
+    /// Only Kafka, with three brokers.
+    pub(crate) fn three_brokers() -> Self {
+        Self::start(&["up", "--only", "kafka", "--brokers", "3"], "")
+    }
+
     /// With one broker that has further `settings`, and may take keys from an
     /// address.
     pub(crate) fn with_kafka(settings: &str, keys: &str) -> Self {
@@ -104,7 +135,7 @@ impl Stack {
     pub(crate) fn with_java_options(settings: &str, java_options: &str) -> Self {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), settings).unwrap();
-        Self::start(&["up", "--kafka", file.path().to_str().unwrap()], java_options)
+        Self::start(&["up", "--only", "kafka", "--kafka", file.path().to_str().unwrap()], java_options)
     }
 
     fn start(arguments: &[&str], java_options: &str) -> Self {
@@ -115,9 +146,9 @@ impl Stack {
             std::fs::read_to_string(stack.dir.path().join("env")).expect("the stack tells its addresses");
         let value = |name: &str| {
             let line = env.lines().find_map(|line| line.strip_prefix(&format!("export {name}=")));
-            line.unwrap_or_else(|| panic!("the stack tells {name}")).trim_matches(['\'', '"']).to_owned()
+            line.map_or_else(|| address(name), |line| line.trim_matches(['\'', '"']).replace('\\', ""))
         };
-        stack.addresses = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"].map(value);
+        stack.addresses = ADDRESSES.map(value);
         stack
     }
 

@@ -28,7 +28,7 @@ fn leader(place: &Place, opening: &str) -> i32 {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn writes_go_on_when_the_leader_of_three_brokers_is_killed() {
     let _room = room::loading().await;
-    let stack = Stack::up(3);
+    let stack = Stack::three_brokers();
     let place = Place::on(&stack.addresses).await;
     let roles = Roles::start(&place, 2).await;
     let doors = roles.doors("journey");
