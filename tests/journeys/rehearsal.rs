@@ -148,6 +148,7 @@ async fn everything_ran_out(doors: &Doors) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial: needs the whole machine"]
 async fn three_thousand_visitors_share_three_hundred_seats_and_none_is_sold_twice_or_lost() {
     a_crowd_shares_seats(3_000, 300).await;
 }

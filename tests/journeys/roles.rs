@@ -206,6 +206,7 @@ async fn from_the_lobby_to_the_booking_over_the_servers() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial: ten failovers under load"]
 async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
     let _room = room::alone().await;
     let place = Place::new().await;
@@ -236,6 +237,7 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial: a long pause under load"]
 async fn a_zombie_acknowledges_nothing_that_is_not_in_the_log() {
     let _room = room::alone().await;
     let place = Place::new().await;

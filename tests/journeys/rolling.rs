@@ -67,6 +67,7 @@ async fn look_on(doors: Doors, stop: Arc<AtomicBool>) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial: six restarts under load"]
 async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place() {
     let _room = room::alone().await;
     let mut place = Place::new().await;

@@ -6,7 +6,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use tokio::sync::Notify;
 
 /// So many journeys that mostly wait have room at once.
-const WAITING: usize = 4;
+const WAITING: usize = 6;
 /// And so many beside them that load the machine: two at once starve each other on two cores.
 const LOADING: usize = 1;
 
@@ -72,7 +72,7 @@ pub(crate) async fn loading() -> Room {
     take(Need::Loads).await
 }
 
-/// For one that needs all that there is. It comes last.
+/// For one that needs all that there is. Only trials may use it: it serialises the run.
 pub(crate) async fn alone() -> Room {
     take(Need::All).await
 }

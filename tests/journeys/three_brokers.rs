@@ -26,8 +26,9 @@ fn leader(place: &Place, opening: &str) -> i32 {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial: needs three brokers"]
 async fn writes_go_on_when_the_leader_of_three_brokers_is_killed() {
-    let _room = room::loading().await;
+    let _room = room::alone().await;
     let stack = Stack::three_brokers();
     let place = Place::on(&stack.addresses).await;
     let roles = Roles::start(&place, 2).await;

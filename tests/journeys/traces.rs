@@ -18,6 +18,7 @@ use tokio::net::TcpListener;
 use crate::crowd::Visitor;
 use crate::log;
 use crate::roles::{PARTITIONS, Roles};
+use crate::room;
 use crate::servers::Place;
 
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -70,6 +71,7 @@ impl Collector {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
+    let _room = room::beside_others().await;
     let collector = Collector::open().await;
     let mut place = Place::new().await;
     place.tell(&[
@@ -106,6 +108,7 @@ async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_collector_that_is_away_holds_up_nobody() {
+    let _room = room::beside_others().await;
     let mut place = Place::new().await;
     let nobody = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     place.tell(&[
