@@ -16,7 +16,7 @@ use crate::roles::Roles;
 use crate::room;
 use crate::servers::Place;
 
-const PATIENCE: Duration = Duration::from_secs(30);
+const PATIENCE: Duration = Duration::from_secs(120);
 
 /// `usher audit`, as anyone runs it: its exit code, and what it said.
 async fn audit(log: &Path, words: &str) -> (i32, String) {

@@ -12,7 +12,7 @@ use crate::process::{OPERATOR_KEY, Process};
 use crate::room;
 
 /// How long anybody waits for anything.
-const PATIENCE: Duration = Duration::from_secs(20);
+const PATIENCE: Duration = Duration::from_secs(120);
 
 /// `serve` with an opening, started with limits of open files.
 async fn limited(dir: &tempfile::TempDir, limits: &str) -> (Process, Doors) {

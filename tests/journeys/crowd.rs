@@ -17,6 +17,8 @@ use crate::process::OPERATOR_KEY;
 
 /// How long one visitor tries before they are lost.
 const PATIENCE: Duration = Duration::from_secs(120);
+/// A lobby that outlasts any test, in seconds. [`Doors::open_now`] ends it.
+pub(crate) const LONG_LOBBY_S: i64 = 1_800;
 
 /// Something that was acknowledged.
 #[derive(Debug, Clone)]
@@ -163,7 +165,20 @@ impl Doors {
         self.schedule_in(2, seats, capacity).await
     }
 
-    /// The same in so many seconds.
+    /// Ends the lobby. Like [`Self::command`], repeats the request until its answer is definite.
+    pub(crate) async fn open_now(&self) {
+        let (begun, body) = (Instant::now(), json!({"opens_at": jiff::Timestamp::now().to_string()}));
+        loop {
+            let answer = self.patch("", OPERATOR_KEY, body.clone()).await;
+            if answer.status == 200 {
+                return;
+            }
+            assert!(answer.status == 503 && begun.elapsed() < PATIENCE, "{answer:?}");
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+    }
+
+    /// Schedules an opening that opens in so many seconds.
     pub(crate) async fn schedule_in(&self, seconds: i64, seats: usize, capacity: u32) -> Answer {
         let now = jiff::Timestamp::now();
         let rows: Vec<Value> = (0..seats)

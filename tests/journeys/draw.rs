@@ -8,7 +8,7 @@ use serde_json::Value;
 use usher_events::draw::drawn_order;
 use usher_events::ids::Ticket;
 
-use crate::crowd::{Doors, Visitor};
+use crate::crowd::{Doors, LONG_LOBBY_S, Visitor};
 use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::room;
 
@@ -40,7 +40,7 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
     let doors = Doors::new(vec![usher.url()], usher.url(), "drawn");
-    doors.schedule(20, 5).await;
+    doors.schedule_in(LONG_LOBBY_S, 20, 5).await;
     let visitors: Vec<Visitor> = (0..VISITORS).map(|_| Visitor::new()).collect();
     for visitor in &visitors {
         assert_eq!(visitor.join(&doors).await.body["state"], "lobby");
@@ -51,6 +51,7 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
     let opening = format!("{}/v1/openings/drawn", usher.url());
     let (content, said) = verify(vec![opening.clone()]).await;
     assert!(!content, "nothing is drawn yet: {said}");
+    doors.open_now().await;
 
     // Whoever is first in line may enter as soon as it is drawn.
     let late = Visitor::new();

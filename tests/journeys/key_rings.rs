@@ -14,7 +14,7 @@ use crate::process::{OPERATOR_KEY, Process};
 use crate::room;
 
 /// How long a new key may take to be taken.
-const WITHIN: Duration = Duration::from_secs(30);
+const WITHIN: Duration = Duration::from_secs(120);
 const NEW_OPERATOR_KEY: &str = "a-new-key-a-new-key-a-new-key-a-new-key";
 
 /// Puts it there as a whole, as those do who renew secrets.

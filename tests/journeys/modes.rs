@@ -12,7 +12,7 @@ use crate::room;
 use crate::servers::Place;
 
 /// How long a small view may take to be filled again.
-const FILLED_WITHIN: Duration = Duration::from_secs(60);
+const FILLED_WITHIN: Duration = Duration::from_secs(120);
 
 #[tokio::test]
 async fn a_redis_that_may_delete_keys_is_named_with_the_remedy_until_it_does_not() {

@@ -17,7 +17,7 @@ use crate::servers::{Place, Shared, Stack};
 use crate::shop::Shop;
 
 /// How long a role may take to notice.
-const NOTICED_WITHIN: Duration = Duration::from_secs(30);
+const NOTICED_WITHIN: Duration = Duration::from_secs(120);
 
 /// The servers that these tests stop, one test at a time.
 static STACK: Shared<Stack> = Shared::new();

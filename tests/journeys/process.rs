@@ -112,7 +112,8 @@ impl Process {
         self.start_again();
     }
 
-    fn start_again(&mut self) {
+    /// Starts it on the same port after it has ended.
+    pub(crate) fn start_again(&mut self) {
         self.child = spawn(&self.words, &self.environment, self.port, self.log.reopen().unwrap());
     }
 

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use crate::own_redis::free_port;
 
 /// How long it may take to listen.
-const PATIENCE: Duration = Duration::from_secs(30);
+const PATIENCE: Duration = Duration::from_secs(120);
 
 /// A running proxy.
 pub(crate) struct Proxy {

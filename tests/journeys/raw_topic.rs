@@ -15,7 +15,7 @@ use crate::process::Process;
 use crate::roles::PARTITIONS;
 use crate::servers::Place;
 
-const WITHIN: Duration = Duration::from_secs(30);
+const WITHIN: Duration = Duration::from_secs(120);
 
 /// A record; one a line.
 #[derive(Serialize, Deserialize)]

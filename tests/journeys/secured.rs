@@ -17,7 +17,7 @@ use crate::room;
 use crate::servers::{Place, Shared, Stack};
 
 /// How long a fault may take to be told.
-const TOLD_WITHIN: Duration = Duration::from_secs(30);
+const TOLD_WITHIN: Duration = Duration::from_secs(120);
 /// Signs that addresses, shells and SQL read otherwise.
 const PASSWORD: &str = r#"p@ss:/?#[ ]%25&='"\é"#;
 

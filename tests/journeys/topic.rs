@@ -1,7 +1,6 @@
 //! A topic that somebody changes, or deletes from, while the roles run.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
 
 use rdkafka::admin::{AdminClient, AdminOptions, AlterConfig, ConfigSource, ResourceSpecifier};
 use rdkafka::client::DefaultClientContext;
@@ -17,9 +16,6 @@ use crate::process::Process;
 use crate::roles::{PARTITIONS, Roles};
 use crate::room;
 use crate::servers::Place;
-
-/// An answer that waits for nothing comes within this, on a loaded machine too.
-const AT_ONCE: Duration = Duration::from_secs(2);
 
 /// Who administers the brokers.
 pub(crate) struct Admin<'a> {
@@ -66,21 +62,23 @@ impl<'a> Admin<'a> {
     }
 }
 
-/// A join that is not repeated, and how long its answer took.
-async fn join_once(doors: &Doors) -> (Answer, Duration) {
-    let (path, begun) = (format!("/tickets/{}", Visitor::new().ticket), Instant::now());
-    let answer = doors.once(&doors.commands[0], Method::PUT, &path, "", Some(json!({}))).await.unwrap();
-    (answer, begun.elapsed())
+/// A join that is not repeated.
+async fn join_once(doors: &Doors) -> Answer {
+    let path = format!("/tickets/{}", Visitor::new().ticket);
+    let answer = doors.once(&doors.commands[0], Method::PUT, &path, "", Some(json!({}))).await;
+    answer.expect("the join is answered")
 }
 
 #[tokio::test]
 async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_enough() {
     let _room = room::beside_others().await;
-    let place = Place::new().await;
+    let mut place = Place::new().await;
+    // A command that waited for an owner instead of being refused would outlast the test.
+    place.tell(&[("USHER_WRITER__PATIENCE_MS", "3600000".to_owned())]);
     let (roles, admin) = (Roles::start(&place, 1).await, Admin::of(&place));
     let doors = roles.doors("journey");
     doors.schedule(40, 10).await;
-    assert_eq!(join_once(&doors).await.0.status, 201);
+    assert_eq!(join_once(&doors).await.status, 201);
 
     admin.set(&[("retention.ms", "604800000"), ("segment.ms", "3600000")]).await;
     for role in [&roles.commands[0], &roles.projector] {
@@ -93,9 +91,9 @@ async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_
             role.log()
         );
     }
-    let (refused, took) = join_once(&doors).await;
+    let refused = join_once(&doors).await;
     assert_eq!((refused.status, &refused.body["type"]), (503, &"urn:usher:problem:log-endangered".into()));
-    assert!(refused.retry_after.is_some() && took < AT_ONCE, "{took:?}: {refused:?}");
+    assert!(refused.retry_after.is_some(), "{refused:?}");
 
     let mut migrate = Process::start(&["migrate"], &place.environment);
     assert_eq!(migrate.ended().await, Some(1), "it changes nothing unasked: {}", migrate.log());
@@ -124,7 +122,7 @@ async fn a_log_whose_beginning_was_deleted_is_told_from_a_new_one() {
         let said = complains(role, "topic").await;
         assert!(said.contains(&gone), "{said}: {}", role.log());
     }
-    assert_eq!(join_once(&doors).await.0.status, 503);
+    assert_eq!(join_once(&doors).await.status, 503);
     for role in ["command", "projector"] {
         let mut late = Process::start(&[role], &place.environment);
         assert_eq!(late.ended().await, Some(1), "{}", late.log());

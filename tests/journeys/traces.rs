@@ -21,7 +21,7 @@ use crate::roles::{PARTITIONS, Roles};
 use crate::room;
 use crate::servers::Place;
 
-const PATIENCE: Duration = Duration::from_secs(20);
+const PATIENCE: Duration = Duration::from_secs(120);
 
 /// Listens to OTLP over HTTP, and keeps each step with whose it is.
 struct Collector {

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::Value;
 use uuid::Uuid;
 
-use crate::crowd::{Doors, Visitor};
+use crate::crowd::{Doors, LONG_LOBBY_S, Visitor};
 use crate::roles::Roles;
 use crate::room;
 use crate::servers::Place;
@@ -82,8 +82,7 @@ async fn changes_are_told_over_the_servers_and_gone_on_with_by_an_instance_that_
     let place = Place::new().await;
     let mut roles = Roles::start(&place, 1).await;
     let doors = roles.doors("journey");
-    // Time enough to listen before it opens.
-    let scheduled = doors.schedule_in(10, 40, 10).await;
+    let scheduled = doors.schedule_in(LONG_LOBBY_S, 40, 10).await;
     doors.caught_up(&scheduled.as_of()).await;
     let mut listener = Listener::new(&doors, None).await;
     let first = listener.until("status", |status| status["state"] == "scheduled").await;
@@ -97,6 +96,7 @@ async fn changes_are_told_over_the_servers_and_gone_on_with_by_an_instance_that_
 
     let visitor = Visitor::new();
     visitor.join(&doors).await;
+    doors.open_now().await;
     visitor.enter(&doors).await;
     listener.until("status", |status| status["inside"] == 1).await;
     let hold = Uuid::new_v4();
