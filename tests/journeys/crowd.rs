@@ -62,6 +62,8 @@ pub(crate) struct Seen {
     /// What was said to who was told to come again.
     pub(crate) later: BTreeMap<String, u64>,
     pub(crate) longest: Duration,
+    /// Why the last unanswered request failed.
+    pub(crate) last_fault: Option<String>,
 }
 
 impl Doors {
@@ -97,7 +99,10 @@ impl Doors {
             seen.longest = seen.longest.max(begun.elapsed());
             match &answer {
                 Ok(answer) => *seen.answers.entry(answer.status().as_u16()).or_default() += 1,
-                Err(_) => seen.unanswered += 1,
+                Err(fault) => {
+                    seen.unanswered += 1;
+                    seen.last_fault = Some(format!("{fault:?}"));
+                }
             }
         }
         let answer = answer.ok()?;
@@ -144,7 +149,8 @@ impl Doors {
     }
 
     pub(crate) async fn query(&self, path: &str, bearer: &str) -> Answer {
-        self.once(&self.query, Method::GET, path, bearer, None).await.expect("queries are answered")
+        let answer = self.once(&self.query, Method::GET, path, bearer, None).await;
+        answer.unwrap_or_else(|| panic!("GET {path} got no answer: {:?}", self.seen().last_fault))
     }
 
     /// Waits until the views have what `as_of` names; how long that took.

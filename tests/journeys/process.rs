@@ -175,10 +175,16 @@ fn spawn(words: &[String], environment: &[(String, String)], port: u16, log: Fil
 
 impl Drop for Process {
     fn drop(&mut self) {
+        let ended = self.child.try_wait().ok().flatten();
         drop(self.child.kill());
         drop(self.child.wait());
         if std::thread::panicking() {
-            println!("--- the log of {:?} on port {}:\n{}", self.words, self.port, self.log());
+            let load = std::fs::read_to_string("/proc/loadavg").unwrap_or_default();
+            println!("--- the log of {:?} on port {} (load {}):", self.words, self.port, load.trim());
+            println!("{}", self.log());
+            if let Some(status) = ended {
+                println!("--- it had already ended with {status}");
+            }
         }
     }
 }

@@ -17,12 +17,17 @@ use crate::{log, room};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const OPENING: &str = "rehearsal-of-a-journey";
-/// How long a small rehearsal may take on a machine that does other things.
-const PATIENCE: Duration = Duration::from_secs(240);
+/// When waiting gives up. It allows for the largest rehearsal on a busy machine.
+const PATIENCE: Duration = Duration::from_secs(900);
 
 fn report(dir: &tempfile::TempDir) -> Value {
     let text = std::fs::read_to_string(dir.path().join("rehearsal.json")).expect("the report is written");
     serde_json::from_str(&text).unwrap()
+}
+
+/// The parts of a report that explain a failure.
+fn outcome(report: &Value) -> String {
+    format!("unfinished: {}\nends: {:#}\nverdict: {:#}", report["unfinished"], report["ends"], report["verdict"])
 }
 
 /// Every rule held, and there was something to break.
@@ -81,7 +86,10 @@ async fn played_with_the_owner_killed(
     let owner = roles.owner(OPENING).await;
     roles.commands[owner].kill();
     let ended = rehearsal.ended_within(PATIENCE).await;
-    assert_eq!(ended, Some(0), "{}", rehearsal.log());
+    let written = dir.path().join("rehearsal.json").exists().then(|| outcome(&report(&dir)));
+    let written = written.as_deref().unwrap_or("no report was written");
+    let meaning = "exit code (1: a rule was broken, 2: the rehearsal failed, 3: no verdict, none: killed)";
+    assert_eq!(ended, Some(0), "{meaning}\n{}\n{written}", rehearsal.log());
     (report(&dir), killed)
 }
 
@@ -170,9 +178,12 @@ async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
     );
     let (report, killed) = played_with_the_owner_killed(&place, &mut roles, &mix, visitors / 10).await;
     let verdict = &report["verdict"];
-    assert_eq!(verdict["held"], true, "{verdict:#}");
-    assert_eq!((&verdict["totals"]["joined"], &report["unfinished"]), (&visitors.into(), &0.into()));
-    assert!(verdict["totals"]["entered"].as_u64().unwrap() > killed + visitors / 5, "{verdict:#}");
+    let outcome = outcome(&report);
+    assert_eq!(verdict["held"], true, "a rule was broken\n{outcome}");
+    assert_eq!(verdict["totals"]["joined"], visitors, "not every visitor joined\n{outcome}");
+    assert_eq!(report["unfinished"], 0, "the rehearsal ended before its visitors\n{outcome}");
+    let entered = verdict["totals"]["entered"].as_u64().unwrap();
+    assert!(entered > killed + visitors / 5, "too few entered after the kill at {killed}\n{outcome}");
 
     let doors = roles.doors(OPENING);
     let status = everything_ran_out(&doors).await;
@@ -184,7 +195,7 @@ async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
         count(|event| matches!(event, Event::HoldsExpired(_))),
     );
     println!("{late} booked late, {refunds} refunds due, {expired} times holds ran out: {}", status["seats"]);
-    assert!(late + refunds > 0 && expired > 0, "payments came late");
+    assert!(late + refunds > 0 && expired > 0, "no payment came late, or no hold expired\n{outcome}");
     let by_the_log = seats_by_the_log(&events);
     let map = doors.query("/showings/showing-1/seats", "").await.body;
     let shown = map["seats"].as_array().unwrap().iter();
