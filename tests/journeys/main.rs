@@ -9,6 +9,7 @@ mod authority;
 mod compose;
 mod connections;
 mod crowd;
+mod database_logins;
 mod degraded;
 mod demo;
 mod draw;
