@@ -115,7 +115,8 @@ async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_othe
         silent.push(TcpStream::connect(&address).await.unwrap());
     }
     let last = silent.last_mut().unwrap();
-    let ended = tokio::time::timeout(PATIENCE, last.read_to_end(&mut Vec::new())).await;
+    // Short, because an idle connection is eventually closed as well.
+    let ended = tokio::time::timeout(Duration::from_secs(20), last.read_to_end(&mut Vec::new())).await;
     ended.expect("it is refused at once").unwrap();
     // Those before it had a moment to say something short.
     let begun = Instant::now();
