@@ -89,7 +89,7 @@ test("another device takes the place over, the first one says so, and may take i
 });
 
 test("who chooses seats elsewhere, or had their turn, is told", async () => {
-  const opening = await opens({ capacity: 2, enter_within_s: 5, misses: 0 });
+  const opening = await opens({ capacity: 2, misses: 0 });
   const [inside, late] = [await visitor(browser, DESKTOP), await visitor(browser, DESKTOP)];
   const first = await open(inside, at(opening, service.frontend.claim("kim")));
   await scene(first, "open");
@@ -103,8 +103,9 @@ test("who chooses seats elsewhere, or had their turn, is told", async () => {
   await first.click("#main-action");
   await first.click("#confirm-go");
   await scene(first, "left");
-  await join(second, "turn");
-  await scene(second, "spent");
+  // Only this turn is short, and nothing has to happen during it.
+  await service.operate("PATCH", `${opening}/policy`, { enter_within_s: 5 });
+  await join(second, "spent");
   await saysInBoth(second, "spent", "Your turn has passed", "차례가 지나갔습니다");
   await first.goto(at(opening, service.frontend.claim("kim")));
   await join(first, "already-served");

@@ -75,13 +75,15 @@ test("a draw without a beacon claims no proof against the organiser", async () =
 });
 
 test("while the beacon's round is awaited the page says so, and keeps who takes part", async () => {
-  const opensInS = 4;
+  const opensInS = 600;
   const round = Math.ceil((Date.now() / 1_000 + opensInS + 600 - 1_692_803_367) / 3) + 1;
   const beacon = { source: "drand-quicknet", round, round_at: new Date((1_692_803_367 + 3 * (round - 1)) * 1_000).toISOString() };
   const opening = await service.schedule({ opensInS, beacon });
   const context = await visitor(browser, PHONE);
   const page = await open(context, at(opening));
   await page.click("#main-action");
+  await scene(page, "lobby");
+  await service.openNow(opening);
   await scene(page, "drawing");
   await looksWell(page, "drawing-phone");
   const kept = await page.waitForFunction((key) => JSON.parse(localStorage.getItem(key))?.cohort, `usher:${opening}:draw`);

@@ -81,7 +81,7 @@ test("the hall counts down in lights, shows the number that was drawn, and then 
 });
 
 test("who said where they would like to sit has the seats by one tap on their turn", async () => {
-  const opening = await service.schedule({ opensInS: 3, halls: twoHalls() });
+  const opening = await service.schedule({ opensInS: 1, halls: twoHalls() });
   const context = await visitor(browser, TOUCH);
   const page = await open(context, at(opening));
   await page.waitForSelector("#wishes input");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { after, before, test } from "node:test";
-import { DESKTOP, PHONE, Service, done, launch, open, scene, visitor } from "./service.mjs";
+import { DESKTOP, PHONE, Service, done, launch, open, scene, visitor, withoutLongTimers } from "./service.mjs";
 
 let service;
 let browser;
@@ -65,13 +65,14 @@ test("who was to load the seats later has them as soon as their turn comes", asy
   const context = await visitor(browser, DESKTOP);
   // Its own moment is the last one: after twenty seconds.
   await context.addInitScript(() => { Math.random = () => 0.999; });
+  await withoutLongTimers(context, 15_000);
   const page = await open(context, at(opening));
   await page.click("#main-action");
   await scene(page, "lobby");
   await service.openNow(opening);
   await scene(page, "turn");
   await page.click("#main-action");
-  await page.waitForSelector('[data-seat="G7"][data-state="free"]', { timeout: 8_000 });
+  await page.waitForSelector('[data-seat="G7"][data-state="free"]');
   await done(context);
 });
 
@@ -92,7 +93,7 @@ test("over plain http, by a name of the network, people get in and hold seats as
 });
 
 test("a browser that cannot run the page's scripts says so", async () => {
-  const opening = await service.schedule({ opensInS: 60 });
+  const opening = await service.schedule({ opensInS: 600 });
   const context = await visitor(browser, PHONE);
   await context.route(/\/web\/.*\.js$/, (route) => route.fulfill({ contentType: "text/javascript", body: "what no browser knows" }));
   const page = await context.newPage();
@@ -107,7 +108,7 @@ test("a browser that cannot run the page's scripts says so", async () => {
 });
 
 test("a phone shows a notification by a worker, which the page may start", async () => {
-  const opening = await service.schedule({ opensInS: 60 });
+  const opening = await service.schedule({ opensInS: 600 });
   const context = await visitor(browser, PHONE);
   await context.grantPermissions(["notifications"]);
   const page = await open(context, at(opening));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
-import { DESKTOP, Service, done, launch, open, scene, visitor } from "./service.mjs";
+import { DESKTOP, Service, done, launch, open, scene, visitor, withoutLongTimers } from "./service.mjs";
 import { aheadNow } from "../waiting-room/place.js";
 
 let service;
@@ -92,6 +92,7 @@ test("in the lobby nobody asks for their place until there is one", async () => 
 test("a hidden page whose timers are held up says that it is there when it hears of the service", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await visitor(browser, DESKTOP);
+  await withoutLongTimers(context, 6_000);
   const page = await open(context, `${service.base}/openings/${opening}`);
   const first = page.waitForResponse(/\/presence$/);
   await page.click("#main-action");
@@ -102,7 +103,7 @@ test("a hidden page whose timers are held up says that it is there when it hears
     const later = Date.now() + 60_000;
     Date.now = () => later;
   });
-  const heartbeat = page.waitForRequest(/\/presence$/, { timeout: 5_000 });
+  const heartbeat = page.waitForRequest(/\/presence$/);
   await news(page, opening, "One");
   await heartbeat;
   await done(context);

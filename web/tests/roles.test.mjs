@@ -21,7 +21,7 @@ test("from the lobby to a booking that staff see, behind a proxy that tells comm
   const page = await open(context, `${service.base}/openings/${opening}`);
   await page.click("#main-action");
   await scene(page, "lobby");
-  await service.operate("PATCH", opening, { opens_at: new Date(Date.now() + 2_000).toISOString() });
+  await service.openNow(opening);
   await scene(page, "turn");
   await page.click("#main-action");
   await scene(page, "inside");

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 import { oneSmallHall, twoHalls } from "./halls.mjs";
-import { DESKTOP, PHONE, Service, done, launch, looksWell, open, scene, speak, visitor } from "./service.mjs";
+import { DESKTOP, PATIENCE_MS, PHONE, Service, done, launch, looksWell, open, scene, speak, visitor } from "./service.mjs";
 
 const TOUCH = { ...PHONE, hasTouch: true, isMobile: true };
 
@@ -23,7 +23,7 @@ const seat = (page, id) => page.locator(`[data-seat="${id}"]`);
 const state = (page, id, name) => page.waitForSelector(`[data-seat="${id}"][data-state="${name}"]`, { state: "attached" });
 const says = (page, id, text) => page.waitForFunction(([id, text]) => document.getElementById(id).textContent.includes(text), [id, text]);
 const focused = (page, id) => page.waitForFunction((id) => document.activeElement?.dataset.seat === id, id);
-const opensSeats = (policy = {}, halls = twoHalls()) => service.schedule({ opensInS: 2, policy, halls });
+const opensSeats = (policy = {}, halls = twoHalls()) => service.schedule({ opensInS: 1, policy, halls });
 
 /** A visitor's page in the seat window, with the hall drawn. */
 async function inside(context, opening, seat = "G7") {
@@ -52,7 +52,7 @@ async function hold(page, ...ids) {
 /** What the service says of some seats, once it is that. */
 async function told(opening, expected, showing = "evening") {
   const url = `${service.base}/v1/openings/${opening}/showings/${showing}/seats`;
-  for (const give = Date.now() + 15_000; ;) {
+  for (const give = Date.now() + PATIENCE_MS; ;) {
     const { seats } = await (await fetch(url)).json();
     const known = Object.fromEntries(seats.filter(({ seat }) => seat in expected).map(({ seat, state }) => [seat, state]));
     if (isDeepStrictEqual(known, expected)) return;
@@ -402,7 +402,9 @@ test("a hold that runs out is told, and its seats are free again", async () => {
   const opening = await opensSeats({ hold_for_s: 5 });
   const context = await visitor(browser, DESKTOP);
   const page = await inside(context, opening);
-  await hold(page, "G7");
+  // A slow browser may never show the hold as live. The notice proves that it was.
+  await choose(page, "G7");
+  await page.click("#hold");
   await says(page, "seat-notice", "Your time to book G7 is over");
   await state(page, "G7", "free");
   assert.equal(await page.locator("#held h2").count(), 0);

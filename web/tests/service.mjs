@@ -17,6 +17,8 @@ const BROWSER = process.env.CHROMIUM ?? "/usr/bin/chromium";
 // Nothing of the browser's own goes out of the machine.
 const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
   "--disable-component-update", "--disable-sync", "--host-resolver-rules=MAP tickets.test 127.0.0.1"];
+/** When a test gives up waiting. Nothing may rely on being faster than this. */
+export const PATIENCE_MS = 90_000;
 const AXE = readFileSync(new URL("node_modules/axe-core/axe.min.js", import.meta.url), "utf8");
 
 export const freePort = () => new Promise((done) => {
@@ -144,7 +146,7 @@ export class Service {
 
   /** Ends a lobby when a test is ready for that, however slow the machine is. */
   openNow(opening) {
-    return this.operate("PATCH", opening, { opens_at: new Date(Date.now() + 1_000).toISOString() });
+    return this.operate("PATCH", opening, { opens_at: new Date().toISOString() });
   }
 
   /** Schedules an opening of a name of its own that opens in so many seconds. */
@@ -174,10 +176,18 @@ export const DESKTOP = { viewport: { width: 1280, height: 800 }, locale: "en-US"
 /** A browser of one visitor, whose pages must not fail. */
 export async function visitor(browser, kind) {
   const context = await browser.newContext(kind);
+  context.setDefaultTimeout(PATIENCE_MS);
   context.faults = [];
   context.on("weberror", (fault) => context.faults.push(fault.error().message));
   return context;
 }
+
+/** Timers of at least `ms` never fire in the visitor's pages, so a test can show
+ * that something happens without them, however slow the browser is. */
+export const withoutLongTimers = (context, ms) => context.addInitScript((ms) => {
+  const setTimer = setTimeout;
+  globalThis.setTimeout = (run, delay, ...more) => setTimer(run, delay >= ms ? 2 ** 31 - 1 : delay, ...more);
+}, ms);
 
 /** A page of the visitor's, once it shows something. */
 export async function open(context, url) {
@@ -188,7 +198,7 @@ export async function open(context, url) {
 
 /** Waits until the waiting room's page shows a scene. */
 export const scene = (page, name) =>
-  page.waitForFunction((name) => document.body.dataset.scene === name, name, { timeout: 45_000 });
+  page.waitForFunction((name) => document.body.dataset.scene === name, name, { timeout: PATIENCE_MS });
 
 /** What axe-core finds, a line each. The policy that keeps scripts out keeps
  * axe out too: it comes in by the debugger's door. */

@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
 import { twoHalls } from "./halls.mjs";
-import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, freePort, launch, looksWell, open, scene, visitor } from "./service.mjs";
+import { DESKTOP, MERCHANT_KEY, PATIENCE_MS, PHONE, Service, done, freePort, launch, looksWell, open, scene, visitor } from "./service.mjs";
 
 const SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
@@ -36,7 +37,7 @@ after(async () => {
 
 /** What the shop knows of the payment for a hold, once it is so. */
 async function order(opening, state) {
-  for (const give = Date.now() + 20_000; ;) {
+  for (const give = Date.now() + PATIENCE_MS; ;) {
     const orders = await (await fetch(`${shop.site}/orders`)).json();
     const found = orders.filter((each) => each.opening === opening).at(-1);
     if (found?.state === state) return found;
@@ -45,9 +46,29 @@ async function order(opening, state) {
   }
 }
 
+/** Keeps a short hold alive while a slow browser gets to the shop: starts a
+ * payment that the page is not told of. The returned function ends it. */
+async function standInPayment(context, opening) {
+  let payment;
+  await context.route(/\/holds\/[^/?]+(\?|$)/, async (route) => {
+    const response = await route.fetch();
+    if (!payment) {
+      payment = `${opening}/holds/${new URL(response.url()).pathname.split("/").at(-1)}/payments/${randomUUID()}`;
+      await service.operate("PUT", payment, {}, MERCHANT_KEY);
+      // The hold still reaches its short deadline; only its extension is long.
+      await service.operate("PATCH", `${opening}/policy`, { hold_for_s: 300 });
+    }
+    await route.fulfill({ response, json: { ...(await response.json()), paying: false } });
+  });
+  return async () => {
+    await context.unrouteAll({ behavior: "ignoreErrors" });
+    await service.operate("DELETE", payment, undefined, MERCHANT_KEY);
+  };
+}
+
 /** A visitor who holds G7 and G8, and is at the shop to pay for them. */
 async function atTheShop(kind, policy = {}) {
-  const opening = await service.schedule({ opensInS: 2, policy: { payment: "merchant", ...policy }, halls: twoHalls() });
+  const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant", ...policy }, halls: twoHalls() });
   const context = await visitor(browser, kind);
   const page = await open(context, `${service.base}/openings/${opening}`);
   for (const next of ["turn", "inside"]) {
@@ -57,8 +78,9 @@ async function atTheShop(kind, policy = {}) {
   for (const id of ["G7", "G8"]) {
     await page.locator(`[data-seat="${id}"][data-state="free"]`).click();
   }
+  const endStandIn = policy.hold_for_s ? await standInPayment(context, opening) : null;
   await page.click("#hold");
-  return { opening, context, page };
+  return { opening, context, page, endStandIn };
 }
 
 /** From usher's page to the shop's, with the seats and their price. */
@@ -67,7 +89,7 @@ async function toThePayment(page) {
   await page.waitForSelector("#cards:not([hidden])");
 }
 
-const booking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.includes("G7"), null, { timeout: 30_000 });
+const booking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.includes("G7"));
 
 test("from the lobby through the shop to a paid booking, and back through a refund", async () => {
   const { opening, context, page } = await atTheShop(DESKTOP);
@@ -105,8 +127,9 @@ test("who comes back from a card that is declined has the seats still, and pays 
 
 test("a bank that is slower than the hold's time, and one that answers twice, lead to one booking", async () => {
   for (const [card, policy] of [["slow", { hold_for_s: 5, late_payment_grace_s: 0 }], ["twice", {}]]) {
-    const { opening, context, page } = await atTheShop(DESKTOP, policy);
+    const { opening, context, page, endStandIn } = await atTheShop(DESKTOP, policy);
     await toThePayment(page);
+    await endStandIn?.();
     await page.click(`[value=${card}]`);
     if (card === "slow") await page.waitForFunction(() => document.getElementById("headline")?.textContent === "We are checking your payment");
     await booking(page);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { DESKTOP, PHONE, Service, accessibilityFaults, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
+import { DESKTOP, PATIENCE_MS, PHONE, Service, accessibilityFaults, done, launch, looksWell, open, scene, visitor, withoutLongTimers } from "./service.mjs";
 
 let service;
 let browser;
@@ -57,7 +57,7 @@ test("from the lobby to the seat window, on a phone in Korean and on a desktop i
 });
 
 test("a reload and a second tab keep the place", async () => {
-  const opening = await service.schedule({ opensInS: 4, policy: { capacity: 1 } });
+  const opening = await service.schedule({ opensInS: 1, policy: { capacity: 1 } });
   const [ahead, context] = [await visitor(browser, DESKTOP), await visitor(browser, PHONE)];
   const first = await open(ahead, at(opening));
   await join(first);
@@ -82,6 +82,8 @@ test("a reload and a second tab keep the place", async () => {
 test("ten tabs of one browser all live, by one event stream, and another takes it over when its tab closes", async () => {
   const opening = await service.schedule({ opensInS: 600 });
   const context = await visitor(browser, DESKTOP);
+  // No page gets as far as its next poll, so news can only come by the stream.
+  await withoutLongTimers(context, 5_000);
   let streams = 0;
   context.on("request", (request) => { streams += request.url().includes("/updates?") ? 1 : 0; });
   const tabs = [];
@@ -93,12 +95,11 @@ test("ten tabs of one browser all live, by one event stream, and another takes i
   assert.equal(streams, 1);
   const news = async (message, pages) => {
     await service.operate("PUT", `${opening}/message`, { message });
-    // Far sooner than any page asks by itself.
-    await Promise.all(pages.map((page) => page.waitForFunction((text) => document.getElementById("message").textContent === text, message, { timeout: 5_000 })));
+    await Promise.all(pages.map((page) => page.waitForFunction((text) => document.getElementById("message").textContent === text, message)));
   };
   await news("Doors at eight", tabs);
   await tabs[0].close();
-  const again = Date.now() + 10_000;
+  const again = Date.now() + PATIENCE_MS;
   while (streams < 2 && Date.now() < again) await tabs[1].waitForTimeout(50);
   assert.equal(streams, 2);
   await news("Doors at nine", tabs.slice(1));
@@ -127,7 +128,7 @@ test("who chooses seats on the organiser's site is sent there with the pass, and
 });
 
 test("who asks why reads what happened, and keeps a receipt that this device has checked", async () => {
-  const opening = await service.schedule({ opensInS: 4, policy: { capacity: 1 } });
+  const opening = await service.schedule({ opensInS: 1, policy: { capacity: 1 } });
   const [ahead, context] = [await visitor(browser, DESKTOP), await visitor(browser, PHONE)];
   const first = await open(ahead, at(opening));
   await join(first);
@@ -153,7 +154,7 @@ test("who asks why reads what happened, and keeps a receipt that this device has
 });
 
 test("a lost network is told and changes nothing", async () => {
-  const opening = await service.schedule({ opensInS: 4, policy: { capacity: 1 } });
+  const opening = await service.schedule({ opensInS: 1, policy: { capacity: 1 } });
   const [ahead, context] = [await visitor(browser, DESKTOP), await visitor(browser, DESKTOP)];
   const first = await open(ahead, at(opening));
   await join(first);
@@ -177,17 +178,20 @@ test("a lost network is told and changes nothing", async () => {
 });
 
 test("who misses the turn with the page closed is back in the old place with the page open", async () => {
-  const opening = await service.schedule({ opensInS: 4, policy: { capacity: 1, enter_within_s: 5, misses: 3 } });
+  const opening = await service.schedule({ opensInS: 600, policy: { capacity: 1, enter_within_s: 5, misses: 3 } });
   const context = await visitor(browser, DESKTOP);
   let page = await open(context, at(opening));
   await join(page);
-  await scene(page, "turn");
+  await scene(page, "lobby");
   await page.close();
+  await service.openNow(opening);
   const away = async () => (await (await fetch(`${service.base}/v1/openings/${opening}`)).json()).away;
-  for (const give = Date.now() + 60_000; await away() === 0;) {
+  for (const give = Date.now() + PATIENCE_MS; await away() === 0;) {
     assert.ok(Date.now() < give, "the admission never ran out");
     await new Promise((done) => setTimeout(done, 200));
   }
+  // Only the missed turn is short.
+  await service.operate("PATCH", `${opening}/policy`, { enter_within_s: 600 });
   page = await open(context, at(opening));
   await scene(page, "turn");
   await done(context);
@@ -264,7 +268,7 @@ test("everything can be done with the keyboard", async () => {
 test("paused, draining, closed, full and missing openings say so", async () => {
   const context = await visitor(browser, DESKTOP);
   const ahead = await visitor(browser, DESKTOP);
-  const opening = await service.schedule({ opensInS: 2, policy: { capacity: 1, max_tickets: 2 } });
+  const opening = await service.schedule({ opensInS: 1, policy: { capacity: 1, max_tickets: 2 } });
   const first = await open(ahead, at(opening));
   await join(first);
   await scene(first, "turn");
