@@ -10,7 +10,8 @@ use crate::projectors::eventually;
 
 #[tokio::test]
 async fn a_login_outlives_the_caller_who_gave_up_and_fills_the_pool() {
-    let url = std::env::var("USHER_POSTGRES__URL").expect("run this through `compose/stack run -- cargo test`");
+    let url =
+        std::env::var("USHER_POSTGRES__URL").expect("run this through `compose/stack run -- cargo test`");
     let direct = database::options(&url, "", "").unwrap();
     let postgres = format!("{}:{}", direct.get_host(), direct.get_port());
     let proxy = TcpListener::bind("127.0.0.1:0").await.unwrap();

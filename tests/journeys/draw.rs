@@ -25,9 +25,7 @@ fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
 /// `usher verify-draw`, as anyone runs it: whether it was content, and what
 /// it said.
 async fn verify(arguments: Vec<String>) -> (bool, String) {
-    let run = move || {
-        Command::new(binary()).arg("verify-draw").args(arguments).output().unwrap()
-    };
+    let run = move || Command::new(binary()).arg("verify-draw").args(arguments).output().unwrap();
     let output = tokio::task::spawn_blocking(run).await.unwrap();
     let said = [output.stdout, output.stderr].concat();
     (output.status.success(), String::from_utf8(said).unwrap())

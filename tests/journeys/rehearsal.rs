@@ -27,7 +27,10 @@ fn report(dir: &tempfile::TempDir) -> Value {
 
 /// The parts of a report that explain a failure.
 fn outcome(report: &Value) -> String {
-    format!("unfinished: {}\nends: {:#}\nverdict: {:#}", report["unfinished"], report["ends"], report["verdict"])
+    format!(
+        "unfinished: {}\nends: {:#}\nverdict: {:#}",
+        report["unfinished"], report["ends"], report["verdict"]
+    )
 }
 
 /// Every rule held, and there was something to break.

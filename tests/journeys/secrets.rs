@@ -111,7 +111,9 @@ impl<'a> Servers<'a> {
     fn change_kafka(&self, password: &str) {
         let password = format!("SCRAM-SHA-256=[password={password}]");
         let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
-        self.brokers.stack.call(&[&tool[..], &["--entity-name", "rotated", "--add-config", &password]].concat());
+        self.brokers
+            .stack
+            .call(&[&tool[..], &["--entity-name", "rotated", "--add-config", &password]].concat());
     }
 
     /// Redis: who is connected is thrown out.
