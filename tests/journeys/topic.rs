@@ -73,8 +73,8 @@ async fn join_once(doors: &Doors) -> Answer {
 async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_enough() {
     let _room = room::beside_others().await;
     let mut place = Place::new().await;
-    // A command that waited for an owner instead of being refused would outlast the test.
-    place.tell(&[("USHER_WRITER__PATIENCE_MS", "3600000".to_owned())]);
+    // A command that waited for an owner instead of being refused would outlast the client's timeout.
+    place.tell(&[("USHER_WRITER__PATIENCE_MS", "60000".to_owned())]);
     let (roles, admin) = (Roles::start(&place, 1).await, Admin::of(&place));
     let doors = roles.doors("journey");
     doors.schedule(40, 10).await;
