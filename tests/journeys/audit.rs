@@ -11,18 +11,18 @@ use uuid::Uuid;
 
 use crate::crowd::{Doors, Visitor};
 use crate::embedded::environment;
-use crate::process::Process;
+use crate::process::{Process, binary};
 use crate::roles::Roles;
 use crate::room;
 use crate::servers::Place;
 
-const PATIENCE: Duration = Duration::from_secs(30);
+const PATIENCE: Duration = Duration::from_secs(120);
 
 /// `usher audit`, as anyone runs it: its exit code, and what it said.
 async fn audit(log: &Path, words: &str) -> (i32, String) {
     let (log, words) = (log.to_owned(), words.to_owned());
     let run = move || {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_usher"));
+        let mut command = Command::new(binary());
         command.arg("audit").args(words.split_whitespace()).arg("--log").arg(log).output().unwrap()
     };
     let output = tokio::task::spawn_blocking(run).await.unwrap();

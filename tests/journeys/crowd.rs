@@ -17,6 +17,8 @@ use crate::process::OPERATOR_KEY;
 
 /// How long one visitor tries before they are lost.
 const PATIENCE: Duration = Duration::from_secs(120);
+/// A lobby that outlasts any test, in seconds. [`Doors::open_now`] ends it.
+pub(crate) const LONG_LOBBY_S: i64 = 1_800;
 
 /// Something that was acknowledged.
 #[derive(Debug, Clone)]
@@ -60,6 +62,8 @@ pub(crate) struct Seen {
     /// What was said to who was told to come again.
     pub(crate) later: BTreeMap<String, u64>,
     pub(crate) longest: Duration,
+    /// Why the last unanswered request failed.
+    pub(crate) last_fault: Option<String>,
 }
 
 impl Doors {
@@ -95,7 +99,10 @@ impl Doors {
             seen.longest = seen.longest.max(begun.elapsed());
             match &answer {
                 Ok(answer) => *seen.answers.entry(answer.status().as_u16()).or_default() += 1,
-                Err(_) => seen.unanswered += 1,
+                Err(fault) => {
+                    seen.unanswered += 1;
+                    seen.last_fault = Some(format!("{fault:?}"));
+                }
             }
         }
         let answer = answer.ok()?;
@@ -142,7 +149,8 @@ impl Doors {
     }
 
     pub(crate) async fn query(&self, path: &str, bearer: &str) -> Answer {
-        self.once(&self.query, Method::GET, path, bearer, None).await.expect("queries are answered")
+        let answer = self.once(&self.query, Method::GET, path, bearer, None).await;
+        answer.unwrap_or_else(|| panic!("GET {path} got no answer: {:?}", self.seen().last_fault))
     }
 
     /// Waits until the views have what `as_of` names; how long that took.
@@ -163,7 +171,20 @@ impl Doors {
         self.schedule_in(2, seats, capacity).await
     }
 
-    /// The same in so many seconds.
+    /// Ends the lobby. Like [`Self::command`], repeats the request until its answer is definite.
+    pub(crate) async fn open_now(&self) {
+        let (begun, body) = (Instant::now(), json!({"opens_at": jiff::Timestamp::now().to_string()}));
+        loop {
+            let answer = self.patch("", OPERATOR_KEY, body.clone()).await;
+            if answer.status == 200 {
+                return;
+            }
+            assert!(answer.status == 503 && begun.elapsed() < PATIENCE, "{answer:?}");
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+    }
+
+    /// Schedules an opening that opens in so many seconds.
     pub(crate) async fn schedule_in(&self, seconds: i64, seats: usize, capacity: u32) -> Answer {
         let now = jiff::Timestamp::now();
         let rows: Vec<Value> = (0..seats)

@@ -8,8 +8,8 @@ use serde_json::Value;
 use usher_events::draw::drawn_order;
 use usher_events::ids::Ticket;
 
-use crate::crowd::{Doors, Visitor};
-use crate::process::{OPERATOR_KEY, Process};
+use crate::crowd::{Doors, LONG_LOBBY_S, Visitor};
+use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::room;
 
 const VISITORS: usize = 40;
@@ -25,9 +25,7 @@ fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
 /// `usher verify-draw`, as anyone runs it: whether it was content, and what
 /// it said.
 async fn verify(arguments: Vec<String>) -> (bool, String) {
-    let run = move || {
-        Command::new(env!("CARGO_BIN_EXE_usher")).arg("verify-draw").args(arguments).output().unwrap()
-    };
+    let run = move || Command::new(binary()).arg("verify-draw").args(arguments).output().unwrap();
     let output = tokio::task::spawn_blocking(run).await.unwrap();
     let said = [output.stdout, output.stderr].concat();
     (output.status.success(), String::from_utf8(said).unwrap())
@@ -40,7 +38,7 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
     let doors = Doors::new(vec![usher.url()], usher.url(), "drawn");
-    doors.schedule(20, 5).await;
+    doors.schedule_in(LONG_LOBBY_S, 20, 5).await;
     let visitors: Vec<Visitor> = (0..VISITORS).map(|_| Visitor::new()).collect();
     for visitor in &visitors {
         assert_eq!(visitor.join(&doors).await.body["state"], "lobby");
@@ -51,6 +49,7 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
     let opening = format!("{}/v1/openings/drawn", usher.url());
     let (content, said) = verify(vec![opening.clone()]).await;
     assert!(!content, "nothing is drawn yet: {said}");
+    doors.open_now().await;
 
     // Whoever is first in line may enter as soon as it is drawn.
     let late = Visitor::new();

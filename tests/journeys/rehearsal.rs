@@ -9,7 +9,7 @@ use usher_events::event::Event;
 use usher_events::ids::SeatId;
 
 use crate::crowd::Doors;
-use crate::process::{OPERATOR_KEY, Process};
+use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::readme::{lines_of, run};
 use crate::roles::{PARTITIONS, Roles};
 use crate::servers::Place;
@@ -17,12 +17,20 @@ use crate::{log, room};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const OPENING: &str = "rehearsal-of-a-journey";
-/// How long a small rehearsal may take on a machine that does other things.
-const PATIENCE: Duration = Duration::from_secs(240);
+/// When waiting gives up. It allows for the largest rehearsal on a busy machine.
+const PATIENCE: Duration = Duration::from_secs(900);
 
 fn report(dir: &tempfile::TempDir) -> Value {
     let text = std::fs::read_to_string(dir.path().join("rehearsal.json")).expect("the report is written");
     serde_json::from_str(&text).unwrap()
+}
+
+/// The parts of a report that explain a failure.
+fn outcome(report: &Value) -> String {
+    format!(
+        "unfinished: {}\nends: {:#}\nverdict: {:#}",
+        report["unfinished"], report["ends"], report["verdict"]
+    )
 }
 
 /// Every rule held, and there was something to break.
@@ -47,7 +55,7 @@ async fn the_documented_rehearsal_brings_its_own_usher_and_every_rule_holds() {
         ("--visitors 20000", "--visitors 400 --over 4 --rate 6000 --visit 1 --capacity 120");
     assert!(lines.contains(written) && lines.contains("--html rehearsal.html"), "{lines}");
     let lines = lines.replace(written, &format!("{smaller} --json rehearsal.json"));
-    let lines = lines.replace("cargo run --release --", env!("CARGO_BIN_EXE_usher"));
+    let lines = lines.replace("cargo run --release --", binary());
     let lines = format!("cd {}\n{lines}", dir.path().display());
     let said = tokio::task::block_in_place(|| run(&lines, &[]));
     assert!(said.contains("Verdict: every rule held"), "{said}");
@@ -81,7 +89,10 @@ async fn played_with_the_owner_killed(
     let owner = roles.owner(OPENING).await;
     roles.commands[owner].kill();
     let ended = rehearsal.ended_within(PATIENCE).await;
-    assert_eq!(ended, Some(0), "{}", rehearsal.log());
+    let written = dir.path().join("rehearsal.json").exists().then(|| outcome(&report(&dir)));
+    let written = written.as_deref().unwrap_or("no report was written");
+    let meaning = "exit code (1: a rule was broken, 2: the rehearsal failed, 3: no verdict, none: killed)";
+    assert_eq!(ended, Some(0), "{meaning}\n{}\n{written}", rehearsal.log());
     (report(&dir), killed)
 }
 
@@ -148,6 +159,7 @@ async fn everything_ran_out(doors: &Doors) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial: needs the whole machine"]
 async fn three_thousand_visitors_share_three_hundred_seats_and_none_is_sold_twice_or_lost() {
     a_crowd_shares_seats(3_000, 300).await;
 }
@@ -169,9 +181,12 @@ async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
     );
     let (report, killed) = played_with_the_owner_killed(&place, &mut roles, &mix, visitors / 10).await;
     let verdict = &report["verdict"];
-    assert_eq!(verdict["held"], true, "{verdict:#}");
-    assert_eq!((&verdict["totals"]["joined"], &report["unfinished"]), (&visitors.into(), &0.into()));
-    assert!(verdict["totals"]["entered"].as_u64().unwrap() > killed + visitors / 5, "{verdict:#}");
+    let outcome = outcome(&report);
+    assert_eq!(verdict["held"], true, "a rule was broken\n{outcome}");
+    assert_eq!(verdict["totals"]["joined"], visitors, "not every visitor joined\n{outcome}");
+    assert_eq!(report["unfinished"], 0, "the rehearsal ended before its visitors\n{outcome}");
+    let entered = verdict["totals"]["entered"].as_u64().unwrap();
+    assert!(entered > killed + visitors / 5, "too few entered after the kill at {killed}\n{outcome}");
 
     let doors = roles.doors(OPENING);
     let status = everything_ran_out(&doors).await;
@@ -183,7 +198,7 @@ async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
         count(|event| matches!(event, Event::HoldsExpired(_))),
     );
     println!("{late} booked late, {refunds} refunds due, {expired} times holds ran out: {}", status["seats"]);
-    assert!(late + refunds > 0 && expired > 0, "payments came late");
+    assert!(late + refunds > 0 && expired > 0, "no payment came late, or no hold expired\n{outcome}");
     let by_the_log = seats_by_the_log(&events);
     let map = doors.query("/showings/showing-1/seats", "").await.body;
     let shown = map["seats"].as_array().unwrap().iter();

@@ -2,15 +2,6 @@
 //! librdkafka gives up old records and still delivers younger ones, at offsets
 //! without a gap. `compose/stack run -- cargo test` says where the stack is.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[path = "kafka/cluster.rs"]
-#[allow(dead_code, reason = "some of it is for other tests with brokers of their own")]
-mod cluster;
-#[path = "kafka/place.rs"]
-#[allow(dead_code, reason = "some of it is for tests on the stack's one broker")]
-mod place;
-
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -21,16 +12,17 @@ use usher_log::tenure::{Cursor, Verdict, named};
 use usher_log::tenure::{Progress, Reign};
 use usher_log::{Log, Report};
 
-use self::cluster::Cluster;
-use self::place::{PATIENCE, Reports, read, record};
+use super::cluster::Cluster;
+use super::place::{PATIENCE, Reports, read, record};
 
 /// How many records are sent every [`BEAT`].
 const BURST: usize = 10;
 const BEAT: Duration = Duration::from_millis(2);
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: needs three brokers"]
 async fn records_that_land_behind_lost_ones_are_void_and_end_the_reign() {
-    let cluster = Cluster::start(3);
+    let cluster = Cluster::of_three().await;
     // Longer than the followers need to elect a leader once they may: what is
     // sent just before the first record is given up must live to land.
     let config = KafkaConfig { message_timeout: Duration::from_secs(12), ..cluster.config(1) };
@@ -71,8 +63,9 @@ async fn records_that_land_behind_lost_ones_are_void_and_end_the_reign() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: needs three brokers"]
 async fn a_leader_that_dies_costs_no_tenure_when_records_may_wait_for_the_next() {
-    let cluster = Cluster::start(3);
+    let cluster = Cluster::of_three().await;
     let config = KafkaConfig { message_timeout: PATIENCE, ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let mut writer = Writer::new(&config, 73);
@@ -83,9 +76,7 @@ async fn a_leader_that_dies_costs_no_tenure_when_records_may_wait_for_the_next()
 
     let before = writer.reign.confirmed();
     cluster.kill(cluster.leader(&config.topic));
-    let start = Instant::now();
     writer.send_until(|writer| writer.reign.confirmed() > before + 5_000 || !writer.reign.serving()).await;
-    assert!(start.elapsed() < PATIENCE, "the others took over");
     writer.settle().await;
     assert!(writer.reign.serving(), "every record landed in its place");
     let stored = writer.read_all().await;

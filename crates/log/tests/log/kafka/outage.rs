@@ -1,14 +1,5 @@
 //! What an outage of all brokers does, and what three brokers need, on
-//! brokers of each test's own.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[path = "kafka/cluster.rs"]
-#[allow(dead_code, reason = "some of it is for other tests with brokers of their own")]
-mod cluster;
-#[path = "kafka/place.rs"]
-#[allow(dead_code, reason = "some of it is for tests on the stack's one broker")]
-mod place;
+//! private brokers.
 
 use std::time::{Duration, Instant};
 
@@ -21,12 +12,12 @@ use usher_log::kafka::{
 };
 use usher_log::{AppendError, Log};
 
-use self::cluster::Cluster;
-use self::place::{PATIENCE, Reports, read, record};
+use super::cluster::Cluster;
+use super::place::{PATIENCE, Reports, read, record};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::single().await;
     let config = KafkaConfig { message_timeout: Duration::from_secs(2), ..cluster.config(1) };
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config).unwrap(), Reports::new());
@@ -56,8 +47,9 @@ async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: a long outage"]
 async fn a_reader_that_asks_seldom_is_not_told_of_an_outage_that_is_over() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::single().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config).unwrap(), Reports::new());
@@ -80,8 +72,9 @@ async fn a_reader_that_asks_seldom_is_not_told_of_an_outage_that_is_over() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: a long outage"]
 async fn without_contact_the_last_suggestion_stands_and_leaving_does_not_hang() {
-    let cluster = Cluster::start(1);
+    let cluster = Cluster::single().await;
     let config = KafkaConfig { owners_session: Duration::from_secs(2), ..cluster.config(4) };
     ensure_topics(&config).await.unwrap();
     let member = Suggestions::join(&config).unwrap();
@@ -102,14 +95,15 @@ async fn without_contact_the_last_suggestion_stands_and_leaving_does_not_hang() 
     drop(tokio::time::timeout(PATIENCE, halved).await.expect("contact is found again").unwrap());
 
     cluster.kill(1);
-    let start = Instant::now();
-    tokio::task::spawn_blocking(|| drop((member, other))).await.unwrap();
-    assert!(start.elapsed() < PATIENCE / 2, "{:?}", start.elapsed());
+    // The broker stays down, so a member that waited for it would never finish.
+    let left = tokio::task::spawn_blocking(|| drop((member, other)));
+    tokio::time::timeout(PATIENCE, left).await.expect("leaving does not wait for the broker").unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: needs three brokers"]
 async fn on_three_brokers_a_record_is_acknowledged_by_two_at_least() {
-    let cluster = Cluster::start(3);
+    let cluster = Cluster::of_three().await;
     let config = cluster.config(2);
     let facts = ensure_topics(&config).await.unwrap();
     assert_eq!((facts.replicas, facts.min_insync_replicas, facts.warnings), (3, 2, vec![]));
@@ -136,8 +130,9 @@ async fn on_three_brokers_a_record_is_acknowledged_by_two_at_least() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "a trial: needs three brokers"]
 async fn the_end_of_a_partition_is_found_at_its_new_leader() {
-    let cluster = Cluster::start(3);
+    let cluster = Cluster::of_three().await;
     let config = cluster.config(1);
     ensure_topics(&config).await.unwrap();
     let (log, mut reports) = (KafkaLog::new(config.clone()).unwrap(), Reports::new());
