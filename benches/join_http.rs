@@ -12,7 +12,7 @@ mod shared;
 use axum::extract::{Json, Path};
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use shared::doors::{load, measure, my_part, serve_bare, serving, usher};
+use shared::servers::{load, measure, my_part, serve_bare, serving, usher};
 use shared::{Limit, Pairs, ROUNDS};
 
 #[derive(Deserialize)]

@@ -15,7 +15,7 @@ use axum::Router;
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::routing::{get, post};
-use shared::doors::{get as read, load, measure, my_part, serve_bare, serving, usher, usher_told};
+use shared::servers::{get as read, load, measure, my_part, serve_bare, serving, usher, usher_told};
 use shared::{Limit, Pairs, ROUNDS};
 
 const OPENS_AT: &str = "2099-01-01T10:00:00Z";

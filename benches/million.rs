@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 
 use reqwest::Method;
 use serde_json::json;
-use shared::doors::{Process, block_on, operate, usher_with, visitors, wait_until_status};
+use shared::servers::{Process, block_on, operate, usher_with, visitors, wait_until_status};
 use shared::stage::ticket;
 use shared::{Limit, from_environment, tell};
 use tokio::net::TcpStream;

@@ -21,7 +21,7 @@ use axum::extract::{Json, Path, State};
 use axum::http::StatusCode;
 use redis::aio::MultiplexedConnection;
 use serde::{Deserialize, Serialize};
-use shared::doors::{
+use shared::servers::{
     Joins, Process, free_address, load, measure, my_part, serve_bare, serving, usher, wait_until_open,
 };
 use shared::{Limit, Pairs, ROUNDS};

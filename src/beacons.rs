@@ -160,7 +160,7 @@ mod tests {
     use serde_json::{Value, json};
     use usher_command::claims::Claims;
     use usher_command::draw_keys::DrawKeys;
-    use usher_command::http::JoinRates;
+    use usher_command::http::JoinRateLimits;
     use usher_command::writer::{WriterConfig, WriterThreads};
     use usher_http::auth::Keys;
     use usher_http::pass::PassKeys;
@@ -200,7 +200,7 @@ mod tests {
         let keys = Keys::new(Vec::new()).unwrap();
         let pass_key = SecretString::from(format!("{}A", "p".repeat(42)));
         let passes = Arc::new(PassKeys::new("test", vec![("test".to_owned(), pass_key)]).unwrap());
-        let (claims, join_rates) = (Arc::new(Claims::none()), Arc::new(JoinRates::unlimited()));
+        let (claims, join_rates) = (Arc::new(Claims::none()), Arc::new(JoinRateLimits::unlimited()));
         let writers = threads.writers();
         let state = CommandState { writers, keys, draw_keys, passes, receipts: None, claims, join_rates };
         let body = json!({

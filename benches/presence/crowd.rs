@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use tokio::sync::{Mutex, mpsc};
 use usher_events::ids::Ticket;
 
-use crate::lane::Lane;
+use crate::connection::Connection;
 use crate::server::Server;
 
 /// How often the calendar is looked at: as long as an instance collects.
@@ -72,7 +72,7 @@ impl Crowd {
         let lanes = (0..LANES / 4).map(|_| {
             let (next, address) = (Arc::clone(&next), server.address.clone());
             tokio::spawn(async move {
-                let mut lane = Lane::to(&address).await;
+                let mut lane = Connection::to(&address).await;
                 loop {
                     let first = next.fetch_add(JOINS as u64, Ordering::Relaxed);
                     let last = (first + JOINS as u64).min(visitors.into());
@@ -163,7 +163,7 @@ impl Crowd {
             let (secrets, address) = (Arc::clone(&self.secrets), server.address.clone());
             let answered = Arc::clone(&answered);
             tokio::spawn(async move {
-                let mut connection = Lane::to(&address).await;
+                let mut connection = Connection::to(&address).await;
                 let mut visitor = lane;
                 while begun.elapsed() < lasts {
                     visitor = (visitor + LANES) % secrets.len();
@@ -200,14 +200,14 @@ struct Sender {
     url: String,
     secrets: Arc<Vec<[u8; 43]>>,
     together: Client<HttpConnector, Full<Bytes>>,
-    lanes: Vec<Arc<Mutex<Lane>>>,
+    lanes: Vec<Arc<Mutex<Connection>>>,
 }
 
 impl Sender {
     async fn new(server: &Server, secrets: Arc<Vec<[u8; 43]>>) -> Self {
         let mut lanes = Vec::new();
         for _ in 0..LANES {
-            lanes.push(Arc::new(Mutex::new(Lane::to(&server.address).await)));
+            lanes.push(Arc::new(Mutex::new(Connection::to(&server.address).await)));
         }
         let together = Client::builder(TokioExecutor::new()).http2_only(true).build_http();
         Self { url: format!("http://{}/v1/heartbeats", server.address), secrets, together, lanes }

@@ -11,8 +11,8 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
+mod connection;
 mod crowd;
-mod lane;
 mod server;
 
 use std::time::{Duration, Instant};

@@ -8,7 +8,7 @@ use tokio::sync::Barrier;
 use uuid::Uuid;
 
 use super::exchange::{Connection, Visitor, seat};
-use super::shared::doors::{run, usher_with};
+use super::shared::servers::{run, usher_with};
 use super::shared::{Limit, ROUNDS, median, tell};
 
 const VISITORS: usize = 500;

@@ -12,7 +12,7 @@ use tokio::sync::mpsc;
 use uuid::Uuid;
 
 use super::exchange::{Connection, Visitor, seat};
-use super::shared::doors::{run, usher_with};
+use super::shared::servers::{run, usher_with};
 use super::shared::{Limit, ROUNDS, from_environment, median, tell};
 
 const SEATS: usize = 1_000;

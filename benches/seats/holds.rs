@@ -10,7 +10,7 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::exchange::{Connection, Visitor, seat};
-use super::shared::doors::{self, CONNECTIONS, run_with, serving, usher_with};
+use super::shared::servers::{self, CONNECTIONS, run_with, serving, usher_with};
 use super::shared::{Limit, Pairs, ROUNDS, from_environment};
 
 /// Each showing is in the same hall of so many seats.
@@ -47,7 +47,7 @@ async fn answer(
 
 pub(crate) async fn serve_bare(address: SocketAddr) {
     let routes = axum::Router::new().route("/v1/openings/{opening}/holds/{hold}", axum::routing::put(answer));
-    doors::serve_bare(address, routes).await;
+    servers::serve_bare(address, routes).await;
 }
 
 fn showing(i: usize) -> String {

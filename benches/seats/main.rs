@@ -21,7 +21,7 @@ mod shared;
 use std::net::SocketAddr;
 
 use serde_json::{Value, json};
-use shared::doors::my_part;
+use shared::servers::my_part;
 
 /// An opening that is open, with so many seats of one showing.
 fn opening(seats: usize, capacity: usize) -> Value {

@@ -7,7 +7,7 @@ use axum::http::header;
 use bytes::Bytes;
 
 use super::exchange::Connection;
-use super::shared::doors::{self, run, serving, usher_with};
+use super::shared::servers::{self, run, serving, usher_with};
 use super::shared::{Limit, Pairs, ROUNDS, from_environment};
 
 const CONNECTIONS: usize = 64;
@@ -23,7 +23,7 @@ pub(crate) async fn serve_bare(address: SocketAddr) {
         async move { ([(header::CONTENT_TYPE, "application/json"), (header::ETAG, "\"1\"")], bytes) }
     };
     let path = "/v1/openings/{opening}/showings/{showing}/seats";
-    doors::serve_bare(address, axum::Router::new().route(path, axum::routing::get(answer))).await;
+    servers::serve_bare(address, axum::Router::new().route(path, axum::routing::get(answer))).await;
 }
 
 /// Prints how many polls were answered in a second.
@@ -54,7 +54,7 @@ pub(crate) fn measure() {
     for _ in 0..ROUNDS {
         let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
         let ours = usher_with(directory.path(), &super::opening(SEATS, 1));
-        let map = doors::get(&format!("http://{}/v1/openings/premiere-2026{MAP}", ours.1));
+        let map = servers::get(&format!("http://{}/v1/openings/premiere-2026{MAP}", ours.1));
         let file = directory.path().join("map.json");
         std::fs::write(&file, &map).unwrap();
         let theirs = serving("bare-map", &[(BYTES, file.to_str().unwrap())]);

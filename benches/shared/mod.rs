@@ -7,8 +7,8 @@
 
 use mimalloc::MiMalloc;
 
-pub(crate) mod doors;
 pub(crate) mod driver;
+pub(crate) mod servers;
 pub(crate) mod stage;
 
 /// As in the binary.

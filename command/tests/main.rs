@@ -8,5 +8,3 @@ mod on_time;
 mod simulation;
 mod subject_keys;
 mod writer;
-
-use self::http::{calls, instance, scenes};

@@ -25,7 +25,7 @@ const MOST: usize = 4_096;
 
 /// A kept answer.
 #[derive(Debug)]
-pub(crate) struct Kept<V> {
+pub(crate) struct Cached<V> {
     /// The answer.
     pub(crate) value: V,
     /// The position that it is true of.
@@ -59,7 +59,7 @@ impl Wanted {
 /// One answer.
 #[derive(Debug)]
 pub(crate) struct Slot<V> {
-    kept: RwLock<Option<Arc<Kept<V>>>>,
+    kept: RwLock<Option<Arc<Cached<V>>>>,
     /// How many changes were told.
     changes: AtomicU64,
     reading: tokio::sync::Mutex<()>,
@@ -78,12 +78,12 @@ impl<V> Slot<V> {
         self.changes.fetch_add(1, Ordering::Relaxed);
     }
 
-    fn kept(&self) -> Option<Arc<Kept<V>>> {
+    fn kept(&self) -> Option<Arc<Cached<V>>> {
         self.kept.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// The kept answer, if it is good enough.
-    fn good(&self, wanted: Wanted) -> Option<Arc<Kept<V>>> {
+    fn good(&self, wanted: Wanted) -> Option<Arc<Cached<V>>> {
         let kept = self.kept()?;
         let age = kept.read_at.elapsed();
         let fresh =
@@ -96,8 +96,8 @@ impl<V> Slot<V> {
     pub(crate) async fn get<E, F>(
         &self,
         wanted: Wanted,
-        read: impl FnOnce(Option<Arc<Kept<V>>>) -> F,
-    ) -> Result<Arc<Kept<V>>, E>
+        read: impl FnOnce(Option<Arc<Cached<V>>>) -> F,
+    ) -> Result<Arc<Cached<V>>, E>
     where
         F: Future<Output = Result<(V, Offset), E>>,
     {
@@ -111,7 +111,7 @@ impl<V> Slot<V> {
         // Before the read: a change during it makes the answer old at once.
         let (seen, read_at) = (self.changes.load(Ordering::Relaxed), Instant::now());
         let (value, position) = read(self.kept()).await?;
-        let kept = Arc::new(Kept { value, position, read_at, seen });
+        let kept = Arc::new(Cached { value, position, read_at, seen });
         *self.kept.write().unwrap_or_else(PoisonError::into_inner) = Some(Arc::clone(&kept));
         Ok(kept)
     }
@@ -155,8 +155,8 @@ impl<K: Hash + Eq + Clone, V> Cache<K, V> {
         opening: &OpeningId,
         key: K,
         wanted: Wanted,
-        read: impl FnOnce(Option<Arc<Kept<V>>>) -> F,
-    ) -> Result<Arc<Kept<V>>, E>
+        read: impl FnOnce(Option<Arc<Cached<V>>>) -> F,
+    ) -> Result<Arc<Cached<V>>, E>
     where
         F: Future<Output = Result<(V, Offset), E>>,
     {
@@ -164,7 +164,7 @@ impl<K: Hash + Eq + Clone, V> Cache<K, V> {
     }
 
     /// What is kept at `key`, however old: nothing is read.
-    pub(crate) fn known(&self, opening: &OpeningId, key: &K) -> Option<Arc<Kept<V>>> {
+    pub(crate) fn known(&self, opening: &OpeningId, key: &K) -> Option<Arc<Cached<V>>> {
         let slots = self.slots.read().unwrap_or_else(PoisonError::into_inner);
         slots.get(opening)?.get(key)?.kept()
     }
@@ -247,7 +247,7 @@ mod tests {
         assert!(futures::FutureExt::now_or_never(slot.get(Wanted::newest(0), never)).is_none());
         let failed = slot.get(Wanted::newest(0), |_| async { Err::<(u64, u64), _>(()) }).await;
         assert_eq!(failed.map(|kept| kept.value), Err(()));
-        let read = slot.get(Wanted::newest(0), |kept: Option<Arc<Kept<u64>>>| async move {
+        let read = slot.get(Wanted::newest(0), |kept: Option<Arc<Cached<u64>>>| async move {
             Ok::<_, ()>((kept.unwrap().value + 1, 2))
         });
         assert_eq!(read.await.unwrap().value, 2);

@@ -21,7 +21,7 @@ use usher_projector::queue::HallChanges;
 use usher_projector::store::AsOf;
 use utoipa::ToSchema;
 
-use crate::cache::{Kept, Wanted};
+use crate::cache::{Cached, Wanted};
 use crate::state::{QueryState, away};
 
 /// The booking view is asked so often whatever is noted: notes may be missing
@@ -195,8 +195,8 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         wanted: Wanted,
-    ) -> Result<Arc<Kept<Notes>>, Problem> {
-        let read = |kept: Option<Arc<Kept<Notes>>>| async move {
+    ) -> Result<Arc<Cached<Notes>>, Problem> {
+        let read = |kept: Option<Arc<Cached<Notes>>>| async move {
             let since = kept.as_ref().map_or(0, |kept| kept.position);
             let found = self.queues.hall_changes(opening, partition, since).await.map_err(away)?;
             let notes = match kept {

@@ -12,7 +12,7 @@ use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
 use usher_log::Partition;
 
-use crate::cache::{Kept, Wanted};
+use crate::cache::{Cached, Wanted};
 use crate::halls::{Halls, read_bookings};
 use crate::state::{QueryState, away};
 
@@ -77,7 +77,7 @@ impl QueryState {
         partition: Partition,
         plan: &PlanName,
     ) -> Result<Reserved, Problem> {
-        let read = |kept: Option<Arc<Kept<Reserved>>>| async move {
+        let read = |kept: Option<Arc<Cached<Reserved>>>| async move {
             if let Some(kept) = kept {
                 return Ok((Arc::clone(&kept.value), kept.position));
             }

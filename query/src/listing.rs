@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 
 use crate::after::After;
 use crate::answer::Ready;
-use crate::cache::{Kept, LIFETIME, Slot, Wanted};
+use crate::cache::{Cached, LIFETIME, Slot, Wanted};
 use crate::state::{QueryState, away};
 use crate::status::{Status, StatusDocument, is_rehearsal};
 
@@ -117,7 +117,7 @@ impl ListQuery {
 
 impl QueryState {
     /// All openings that there ever were.
-    async fn all_names(&self, wanted: Wanted) -> Result<Arc<Kept<Names>>, Problem> {
+    async fn all_names(&self, wanted: Wanted) -> Result<Arc<Cached<Names>>, Problem> {
         let read = |_| async {
             let openings = self.queues.openings().await.map_err(away)?;
             Ok((Names { openings, positions: BTreeMap::new() }, 0))
@@ -126,7 +126,7 @@ impl QueryState {
     }
 
     /// The openings that are on or to come.
-    async fn current_names(&self, wanted: Wanted) -> Result<Arc<Kept<Names>>, Problem> {
+    async fn current_names(&self, wanted: Wanted) -> Result<Arc<Cached<Names>>, Problem> {
         let read = |_| async {
             let partitions = 0..self.config.partitions;
             let found = try_join_all(partitions.clone().map(|partition| self.queues.current(partition)));
@@ -199,7 +199,7 @@ impl QueryState {
     }
 
     /// The list that is asked for, one for all who ask for the same.
-    pub(crate) async fn listed(&self, asked: ListQuery) -> Result<Arc<Kept<Listed>>, Problem> {
+    pub(crate) async fn listed(&self, asked: ListQuery) -> Result<Arc<Cached<Listed>>, Problem> {
         let (asked, after) = asked.split()?;
         for partition in 0..self.config.partitions {
             self.wait_for_status(partition, 0).await?;

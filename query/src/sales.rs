@@ -25,7 +25,7 @@ use utoipa_axum::routes;
 use self::figures::{CategoryFigures, DoorFigures, Figures, by_category};
 use crate::after::{After, Views};
 use crate::answer::json;
-use crate::cache::{Kept, Wanted};
+use crate::cache::{Cached, Wanted};
 use crate::halls::read_bookings;
 use crate::state::{QueryState, away};
 
@@ -100,7 +100,7 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         at_least: Offset,
-    ) -> Result<Arc<Kept<Sales>>, Problem> {
+    ) -> Result<Arc<Cached<Sales>>, Problem> {
         let line = self.line(opening, partition, Wanted::at(at_least)).await?;
         if line.value.status.is_none() {
             return Err(self.missing("opening", partition, line.position));
@@ -114,7 +114,7 @@ impl QueryState {
         &self,
         opening: &OpeningId,
         partition: Partition,
-        kept: Option<Arc<Kept<Sales>>>,
+        kept: Option<Arc<Cached<Sales>>>,
     ) -> Result<(Sales, Offset), Problem> {
         // What is read after this is true of its position at least.
         let listed = self.bookings.showings(opening, partition).await.map_err(away)?;

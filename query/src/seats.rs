@@ -22,7 +22,7 @@ use utoipa_axum::routes;
 
 use crate::after::{After, Views};
 use crate::answer::{Ready, once};
-use crate::cache::{Kept, Wanted};
+use crate::cache::{Cached, Wanted};
 use crate::halls::read_bookings;
 use crate::state::{Document, QueryState, away};
 
@@ -183,8 +183,8 @@ impl QueryState {
         partition: Partition,
         showing: &ShowingId,
         wanted: Wanted,
-    ) -> Result<Arc<Kept<Option<Shown>>>, Problem> {
-        let read = |kept: Option<Arc<Kept<Option<Shown>>>>| async move {
+    ) -> Result<Arc<Cached<Option<Shown>>>, Problem> {
+        let read = |kept: Option<Arc<Cached<Option<Shown>>>>| async move {
             let old = kept.as_ref().and_then(|kept| kept.value.as_ref());
             self.read_seats(opening, partition, showing, old).await
         };

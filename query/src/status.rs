@@ -22,7 +22,7 @@ use utoipa::ToSchema;
 
 use self::inventory::Inventory;
 use crate::answer::{Ready, once};
-use crate::cache::{Kept, Wanted};
+use crate::cache::{Cached, Wanted};
 use crate::chance;
 use crate::halls::{Halls, Known, ShowingDocument, Showings};
 use crate::pace::Pace;
@@ -417,7 +417,7 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         wanted: Wanted,
-    ) -> Result<Arc<Kept<Line>>, Problem> {
+    ) -> Result<Arc<Cached<Line>>, Problem> {
         let read = |_| async {
             let found = self.queues.status(opening, partition).await.map_err(away)?;
             let pace = found.value.as_ref().and_then(|status| Pace::of(status, Timestamp::now()));
@@ -449,8 +449,8 @@ impl QueryState {
         opening: &OpeningId,
         partition: Partition,
         wanted: Wanted,
-    ) -> Result<Arc<Kept<Option<Status>>>, Problem> {
-        let read = |kept: Option<Arc<Kept<Option<Status>>>>| async move {
+    ) -> Result<Arc<Cached<Option<Status>>>, Problem> {
+        let read = |kept: Option<Arc<Cached<Option<Status>>>>| async move {
             let known = kept.as_ref().and_then(|kept| kept.value.as_ref());
             self.read_status(opening, partition, wanted.at_least, known).await
         };

@@ -2,7 +2,7 @@
 
 use secrecy::ExposeSecret;
 use tracing::{info, warn};
-use usher_backup::logs::{Place, logged_keys};
+use usher_backup::logs::{Location, logged_keys};
 use usher_config::{Config, ConfigError};
 use usher_keys::KeyStore;
 use usher_log::kafka::{KafkaConfig, ensure_topics, repair_topic};
@@ -77,7 +77,7 @@ async fn mend(kafka: &KafkaConfig) -> Result<(), RoleError> {
 async fn seed_database(config: &Config, database: &Database) -> Result<(), RoleError> {
     let store = KeyStore::Database(database.clone());
     if store.read().await.map_err(failed)?.is_none() {
-        match logged_keys(config, &Place::Kafka(None), u64::MAX).await {
+        match logged_keys(config, &Location::Kafka(None), u64::MAX).await {
             Ok(register) => store.merge(&register).await.map_err(failed)?,
             Err(error) => {
                 warn!(%error, "cannot read key revocations from the log: `query` refuses API keys until a `command` has stored them")

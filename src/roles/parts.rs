@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 use usher_command::draw_keys::DrawKeys;
-use usher_command::http::{CommandState, JoinRates};
+use usher_command::http::{CommandState, JoinRateLimits};
 use usher_command::writer::{Snapshots, WriterConfig};
 use usher_config::Config;
 use usher_http::peer::Proxies;
@@ -43,17 +43,17 @@ pub(crate) fn reachable(config: &Config, listening: SocketAddr) -> Result<String
 }
 
 /// How many joins are taken.
-pub(crate) fn join_rates(config: &Config) -> Result<Arc<JoinRates>, RoleError> {
+pub(crate) fn join_rates(config: &Config) -> Result<Arc<JoinRateLimits>, RoleError> {
     let limits = &config.limits;
     let proxies = Proxies::new(&limits.trusted_proxies)
         .map_err(|error| RoleError::Setting(format!("limits.trusted_proxies: {error}")))?;
     let (address, opening) = (limits.joins_per_address_per_minute, limits.joins_per_opening_per_second);
-    Ok(Arc::new(JoinRates::new(address, opening, proxies)))
+    Ok(Arc::new(JoinRateLimits::new(address, opening, proxies)))
 }
 
 /// Says in `readiness`, once there is one, which proxy has all who come through
 /// it share one limit.
-pub(crate) fn tell_of_proxies(rates: &Arc<JoinRates>, readiness: Readiness) {
+pub(crate) fn tell_of_proxies(rates: &Arc<JoinRateLimits>, readiness: Readiness) {
     let rates = Arc::clone(rates);
     tokio::spawn(async move {
         let address = rates.unlisted_proxy().await;

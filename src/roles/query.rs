@@ -7,7 +7,7 @@ use usher_config::Config;
 use usher_http::server::{Gate, Readiness};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
-use usher_projector::progress::Kept;
+use usher_projector::progress::StoredProgress;
 use usher_projector::projection::Announcer;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_query::{QueryState, Readers};
@@ -44,7 +44,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
         queues: Arc::new(queues.clone()),
         bookings: Arc::new(bookings.clone()),
         histories: Arc::new(histories.clone()),
-        progress: Arc::new(Kept { queues: queues.clone(), pool }),
+        progress: Arc::new(StoredProgress { queues: queues.clone(), pool }),
     };
     let state = QueryState::new(readers, announcer, keys, parts::query_config(&config), stop.clone());
     state.watch_rebuilds(queues, readiness.clone());

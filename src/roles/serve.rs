@@ -26,7 +26,7 @@ use usher_projector::booking::SeatNames;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::dead_letter::{DeadLetters, Logged};
 use usher_projector::history::memory::LoggedHistory;
-use usher_projector::lanes;
+use usher_projector::memory_store;
 use usher_projector::progress::Beside;
 use usher_projector::projection::{Announcer, Projections};
 use usher_projector::queue::memory::MemoryQueues;
@@ -112,7 +112,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let staff = Staff { role: "serve", registrar: Arc::clone(&registrar), outbox, join_rates };
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
     let query_config = parts::query_config(&config);
-    let looking = lanes::look_after(queues.clone(), bookings.clone(), snapshots, stop.clone());
+    let looking = memory_store::look_after(queues.clone(), bookings.clone(), snapshots, stop.clone());
     let looking = tokio::spawn(looking);
     let readers = Readers {
         queues: Arc::new(queues.clone()),
@@ -156,7 +156,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
 
     projections.stop().await;
     looking.await.map_err(|error| RoleError::Other(error.to_string()))?;
-    lanes::end(&queues, &bookings).await;
+    memory_store::end(&queues, &bookings).await;
     if let Some(telling) = telling {
         telling.wait().await;
     }

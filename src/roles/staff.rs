@@ -14,11 +14,11 @@ use axum::extract::{FromRequest, Request};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use tokio_util::sync::CancellationToken;
-use usher_command::http::JoinRates;
+use usher_command::http::JoinRateLimits;
 use usher_config::Config;
 use usher_http::auth::Keys;
 use usher_http::body::Json;
-use usher_http::description::{self, Common};
+use usher_http::openapi::{self, Common};
 use usher_http::problem::Problem;
 use usher_keys::{KeyStore, Registrar};
 use usher_projector::webhooks::Outbox;
@@ -46,7 +46,7 @@ pub(super) struct Staff {
     pub(super) registrar: Arc<Registrar>,
     pub(super) outbox: Option<Arc<dyn Outbox>>,
     /// Where it takes joins.
-    pub(super) join_rates: Option<Arc<JoinRates>>,
+    pub(super) join_rates: Option<Arc<JoinRateLimits>>,
 }
 
 impl Staff {
@@ -83,7 +83,7 @@ impl Staff {
             .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))
             .merge(webhooks::routes(self.outbox, keys));
         let (router, mut openapi) = routes.split_for_parts();
-        description::complete(&mut openapi, &COMMON);
+        openapi::complete(&mut openapi, &COMMON);
         Ok((router, openapi))
     }
 }

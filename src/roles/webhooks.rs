@@ -20,7 +20,7 @@ use usher_http::problem::Problem;
 use usher_projector::booking::SeatNames;
 use usher_projector::store::Store;
 use usher_projector::webhooks::{
-    self, Courier, EmbeddedOutbox, Kind, LineState, Manner, Message, Outbox, OutboxError, Receiver,
+    self, Dispatcher, EmbeddedOutbox, Kind, LineState, Message, Outbox, OutboxError, Receiver, RetryPolicy,
 };
 use usher_runtime::RoleError;
 use utoipa_axum::router::OpenApiRouter;
@@ -36,7 +36,7 @@ const LOOK_AGAIN: Duration = Duration::from_secs(1);
 pub(crate) struct Webhooks {
     outbox: Arc<dyn Outbox>,
     receivers: Arc<Vec<Receiver>>,
-    manner: Manner,
+    manner: RetryPolicy,
 }
 
 fn receivers(config: &Config) -> Result<Option<Arc<Vec<Receiver>>>, RoleError> {
@@ -46,7 +46,7 @@ fn receivers(config: &Config) -> Result<Option<Arc<Vec<Receiver>>>, RoleError> {
     };
     let receivers = Arc::new(make(config)?);
     let renewing = Arc::clone(&receivers);
-    config.renewal.follow(make, move |renewed| {
+    config.rotation.follow(make, move |renewed| {
         for new in renewed {
             if let Some(receiver) = renewing.iter().find(|receiver| receiver.name() == new.name()) {
                 receiver.sign_as(new);
@@ -56,14 +56,14 @@ fn receivers(config: &Config) -> Result<Option<Arc<Vec<Receiver>>>, RoleError> {
     Ok((!receivers.is_empty()).then_some(receivers))
 }
 
-fn manner(config: &Config) -> Manner {
+fn manner(config: &Config) -> RetryPolicy {
     let webhooks = &config.webhooks;
-    Manner {
+    RetryPolicy {
         timeout: Duration::from_secs(webhooks.timeout_s),
         refusals: webhooks.refusals,
         give_up_after: Duration::from_hours(webhooks.give_up_after_h),
         stop_when_gone: webhooks.stop_when_gone,
-        ..Manner::default()
+        ..RetryPolicy::default()
     }
 }
 
@@ -114,7 +114,7 @@ impl Webhooks {
         names: &Arc<SeatNames>,
         stop: &CancellationToken,
     ) -> Result<TaskTracker, RoleError> {
-        let couriers = Courier::for_all(&self.outbox, &self.receivers, self.manner)
+        let couriers = Dispatcher::for_all(&self.outbox, &self.receivers, self.manner)
             .map_err(|error| RoleError::Other(error.to_string()))?;
         let tasks = TaskTracker::new();
         for courier in couriers {

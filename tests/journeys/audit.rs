@@ -11,10 +11,10 @@ use uuid::Uuid;
 
 use crate::crowd::{Doors, Visitor};
 use crate::embedded::environment;
+use crate::machine;
 use crate::process::{Process, binary};
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 const PATIENCE: Duration = Duration::from_secs(120);
 
@@ -50,7 +50,7 @@ async fn evening(doors: &Doors) -> [Visitor; 3] {
 
 #[tokio::test]
 async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
@@ -99,7 +99,7 @@ async fn receipt(doors: &Doors, visitor: &Visitor) -> String {
 
 #[tokio::test]
 async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
@@ -141,8 +141,8 @@ async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
 
 #[tokio::test]
 async fn a_projector_leaves_tables_for_analysts_and_staff_and_visitors_read_what_happened() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     let tables = tempfile::tempdir().unwrap();
     let mut roles = Roles::start(&place, 1).await;
     let doors = roles.doors("audited");
@@ -186,7 +186,7 @@ fn rewritten(from: &Path, to: &Path) {
 
 #[tokio::test]
 async fn whoever_watches_is_told_at_once_that_a_rule_was_broken() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;

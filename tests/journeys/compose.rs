@@ -8,9 +8,9 @@ use serde_norway::Value;
 
 use crate::process::Process;
 use crate::proxy::Proxy;
-use crate::servers::Place;
+use crate::servers::Deployment;
 use crate::smoke::{Smoke, Target};
-use crate::{readme, room};
+use crate::{machine, readme};
 
 fn read(name: &str) -> String {
     std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("compose").join(name)).unwrap()
@@ -25,7 +25,7 @@ fn services() -> Value {
 
 /// The settings of a service. The servers are those of the tests, and a place of
 /// its own in them; all else is as the file says.
-fn environment(service: &Value, place: &Place, data: &Path) -> Vec<(String, String)> {
+fn environment(service: &Value, place: &Deployment, data: &Path) -> Vec<(String, String)> {
     assert_eq!(service["image"], "usher");
     let stated = service["environment"].as_mapping().unwrap().iter();
     let stated = stated.map(|(name, value)| (name.as_str().unwrap(), value.as_str().unwrap()));
@@ -50,8 +50,8 @@ fn environment(service: &Value, place: &Place, data: &Path) -> Vec<(String, Stri
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
-    let _room = room::beside_others().await;
-    let (services, place, data) = (services(), Place::new().await, tempfile::tempdir().unwrap());
+    let _permit = machine::beside_others().await;
+    let (services, place, data) = (services(), Deployment::new().await, tempfile::tempdir().unwrap());
     let smoke = Smoke::new();
     let settings =
         |name: &str| [environment(&services[name], &place, data.path()), vec![smoke.receiver()]].concat();

@@ -8,8 +8,8 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process};
-use crate::room;
 
 /// How long anybody waits for anything.
 const PATIENCE: Duration = Duration::from_secs(120);
@@ -77,7 +77,7 @@ async fn logged(usher: &Process, line: &str) {
 
 #[tokio::test]
 async fn more_pages_listen_than_the_soft_limit_of_open_files_had_room_for() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let (mut usher, doors) = limited(&dir, "ulimit -Sn 128").await;
     let mut pages = Vec::new();
@@ -93,7 +93,7 @@ async fn more_pages_listen_than_the_soft_limit_of_open_files_had_room_for() {
 
 #[tokio::test]
 async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_others_are_served() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let (mut usher, doors) = limited(&dir, "ulimit -n 300").await;
     let (mut pages, mut refused) = (Vec::new(), 0);

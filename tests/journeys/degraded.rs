@@ -6,11 +6,11 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::outages::{complains, says};
 use crate::process::Process;
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::{Place, Stack};
+use crate::servers::{Deployment, Stack};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -55,7 +55,7 @@ async fn status_when(doors: &Doors, wanted: impl Fn(&Value) -> bool) -> Value {
     }
 }
 
-async fn waiting_room_outlasts(place: &Place, begin_outage: impl FnOnce(), end_outage: impl FnOnce()) {
+async fn waiting_room_outlasts(place: &Deployment, begin_outage: impl FnOnce(), end_outage: impl FnOnce()) {
     let mut roles = Roles::start(place, 1).await;
     let (warm, buyer, next) = (roles.doors("journey"), Visitor::new(), Visitor::new());
     warm.schedule(40, 1).await;
@@ -111,17 +111,17 @@ async fn waiting_room_outlasts(place: &Place, begin_outage: impl FnOnce(), end_o
 
 #[tokio::test]
 async fn the_waiting_room_works_while_postgres_refuses_connections() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let stack = Stack::postgres();
     let postgres = |action| stack.call(&["service", action, "postgres"]);
-    waiting_room_outlasts(&Place::on(&stack.addresses).await, || postgres("stop"), || postgres("start"))
+    waiting_room_outlasts(&Deployment::on(&stack.addresses).await, || postgres("stop"), || postgres("start"))
         .await;
 }
 
 #[tokio::test]
 async fn the_waiting_room_works_while_postgres_hangs() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     let way = place.detour("USHER_POSTGRES__URL");
     let recover = || {
         way.silent_at(None);
@@ -133,8 +133,8 @@ async fn the_waiting_room_works_while_postgres_hangs() {
 
 #[tokio::test]
 async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     place.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
     let roles = Roles::start(&place, 1).await;
     let warned = |setting: &str| {

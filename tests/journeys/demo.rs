@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use crate::own_redis::free_port;
 use crate::process::{Process, binary};
 use crate::smoke::{Smoke, Target};
-use crate::{readme, room};
+use crate::{machine, readme};
 
 const START_TIMEOUT: Duration = Duration::from_secs(300);
 
@@ -66,7 +66,7 @@ impl Drop for Demo {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn it_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (smoke, port) = (Smoke::new(), free_port());
     let mut demo = Demo::start(port, &[smoke.receiver()]);
     for page in ["waiting room", "console", "API"] {
@@ -89,7 +89,7 @@ async fn it_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
 
 #[tokio::test]
 async fn a_role_that_dies_is_named_and_everything_else_is_stopped() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let port = free_port();
     let mut demo = Demo::start(port, &[]);
     let (processes, projector) = (demo.processes().await, demo.printed("projector").await);

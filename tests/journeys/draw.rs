@@ -9,8 +9,8 @@ use usher_events::draw::drawn_order;
 use usher_events::ids::Ticket;
 
 use crate::crowd::{Doors, LONG_LOBBY_S, Visitor};
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process, binary};
-use crate::room;
 
 const VISITORS: usize = 40;
 
@@ -33,7 +33,7 @@ async fn verify(arguments: Vec<String>) -> (bool, String) {
 
 #[tokio::test]
 async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;

@@ -14,7 +14,7 @@ use uuid::Uuid;
 
 use crate::crowd::{Doors, Load, Visitor};
 use crate::process::{OPERATOR_KEY, Process};
-use crate::{log, room};
+use crate::{log, machine};
 
 /// One process with its log in `dir`.
 pub(crate) fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
@@ -28,7 +28,7 @@ pub(crate) fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
 
 #[tokio::test]
 async fn from_the_lobby_to_the_booking_in_one_process() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve", "--sample"], &environment(&dir));
     usher.ready().await;
@@ -42,7 +42,7 @@ async fn from_the_lobby_to_the_booking_in_one_process() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nothing_acknowledged_is_lost_when_the_process_is_killed_ten_times() {
-    let _room = room::loading().await;
+    let _permit = machine::loading().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
@@ -87,7 +87,7 @@ fn open_to_others(path: &Path) -> Vec<String> {
 
 #[tokio::test]
 async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_directory() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let data = dir.path().join("data");
     let receivers = format!(
@@ -114,7 +114,7 @@ async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_dire
 
 #[tokio::test]
 async fn a_directory_serves_one_process_and_the_second_says_so() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let first = Process::start(&["serve"], &environment(&dir));
     first.ready().await;
@@ -154,7 +154,7 @@ async fn configured_later() -> (tempfile::TempDir, Vec<(String, String)>) {
 
 #[tokio::test]
 async fn draw_keys_that_are_configured_after_a_first_run_leave_its_openings_theirs() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (_dir, environment) = configured_later().await;
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
@@ -165,7 +165,7 @@ async fn draw_keys_that_are_configured_after_a_first_run_leave_its_openings_thei
 
 #[tokio::test]
 async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (dir, environment) = configured_later().await;
     std::fs::remove_file(dir.path().join("draw.key")).unwrap();
     let usher = Process::start(&["serve"], &environment);
@@ -184,7 +184,7 @@ async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
 
 #[tokio::test]
 async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     // No file may grow beyond this, in KiB: the log's fails as on a full disk.
     let limited = ["bash", "-c", "trap '' XFSZ; ulimit -f 4096; exec \"$0\" \"$@\""];
@@ -219,7 +219,7 @@ async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on(
 /// another window; the shop says only that the hold is paid.
 #[tokio::test]
 async fn who_books_a_swapped_hold_without_naming_its_seats_is_warned_of() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let merchant = "merchant-key-merchant-key-merchant-key";
     let mut settings = environment(&dir);

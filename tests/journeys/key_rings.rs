@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::crowd::{Answer, Doors, Visitor};
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process};
-use crate::room;
 
 /// How long a new key may take to be taken.
 const WITHIN: Duration = Duration::from_secs(120);
@@ -51,7 +51,7 @@ fn signer(pass: &str) -> Value {
 
 #[tokio::test]
 async fn a_key_is_replaced_while_usher_runs_and_the_old_one_is_good_as_long_as_it_is_in_the_ring() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let secrets = tempfile::tempdir().unwrap();
     put(secrets.path(), "operator", OPERATOR_KEY);
     put(secrets.path(), "passes", &ring(&["a"]));

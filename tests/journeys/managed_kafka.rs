@@ -17,8 +17,8 @@ use crate::own_redis::free_port;
 use crate::process::{OPERATOR_KEY, Process};
 use crate::projectors::{divided, eventually};
 use crate::roles::{PARTITIONS, Roles};
-use crate::servers::{Place, Stack};
-use crate::{log, room};
+use crate::servers::{Deployment, Stack};
+use crate::{log, machine};
 
 /// One row of the table in docs/servers.md.
 struct Acl {
@@ -49,7 +49,7 @@ impl Acl {
 }
 
 /// A broker that denies everything by default, and a login with default names.
-async fn deny_by_default() -> (Stack, Place) {
+async fn deny_by_default() -> (Stack, Deployment) {
     let port = free_port();
     // The broker itself and Kafka's tools use the listener without a login.
     let settings = format!(
@@ -62,7 +62,7 @@ async fn deny_by_default() -> (Stack, Place) {
          org.apache.kafka.common.security.plain.PlainLoginModule required user_usher=\"a-password\";\n"
     );
     let stack = Stack::with_kafka(&settings, "");
-    let mut place = Place::on(&stack.addresses).await;
+    let mut place = Deployment::on(&stack.addresses).await;
     place.environment.retain(|(name, _)| !name.starts_with("USHER_KAFKA__"));
     place.tell(&[
         ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{port}")),
@@ -74,7 +74,7 @@ async fn deny_by_default() -> (Stack, Place) {
 }
 
 /// Runs a subcommand to its end; returns its output.
-async fn run(place: &Place, words: &[&str], code: i32) -> String {
+async fn run(place: &Deployment, words: &[&str], code: i32) -> String {
     let mut process = Process::start(words, &place.environment);
     assert_eq!(process.ended().await, Some(code), "{}", process.log());
     process.log()
@@ -94,7 +94,7 @@ fn configure_topic(stack: &Stack, topic: &str, setting: &str) {
 
 #[tokio::test]
 async fn the_documented_acls_suffice_and_older_ones_keep_working() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (stack, place) = deny_by_default().await;
     let refused = run(&place, &["migrate"], 1).await;
     assert!(refused.contains("not authorised for the topic `usher-log`"), "{refused}");
@@ -157,10 +157,10 @@ async fn add_plan(doors: &Doors, name: &str, rows: usize) -> Answer {
 
 #[tokio::test]
 async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let stack = limited_to_8_mib(dir.path());
-    let place = Place::on(&stack.addresses).await;
+    let place = Deployment::on(&stack.addresses).await;
     let roles = Roles::start(&place, 1).await;
     let doors = roles.doors("gala");
     doors.schedule_in(1_000, 4, 1).await;

@@ -3,21 +3,21 @@
 use std::time::{Duration, Instant};
 
 use crate::crowd::Visitor;
+use crate::machine;
 use crate::outages::{complains, says};
 use crate::own_pooler::OwnPooler;
 use crate::own_redis::OwnRedis;
 use crate::process::Process;
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 /// How long a small view may take to be filled again.
 const FILLED_WITHIN: Duration = Duration::from_secs(120);
 
 #[tokio::test]
 async fn a_redis_that_may_delete_keys_is_named_with_the_remedy_until_it_does_not() {
-    let _room = room::beside_others().await;
-    let (mut place, redis) = (Place::new().await, OwnRedis::start());
+    let _permit = machine::beside_others().await;
+    let (mut place, redis) = (Deployment::new().await, OwnRedis::start());
     redis.tell(&["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"]);
     place.environment.push(("USHER_REDIS__URL".to_owned(), format!("redis://{}", redis.address)));
     let mut migrate = Process::start(&["migrate"], &place.environment);
@@ -36,8 +36,8 @@ async fn a_redis_that_may_delete_keys_is_named_with_the_remedy_until_it_does_not
 
 #[tokio::test]
 async fn a_redis_of_several_shards_is_named_with_the_remedy() {
-    let _room = room::beside_others().await;
-    let (mut place, shards) = (Place::new().await, OwnRedis::start_shards());
+    let _permit = machine::beside_others().await;
+    let (mut place, shards) = (Deployment::new().await, OwnRedis::start_shards());
     place.tell(&[("USHER_REDIS__URL", format!("redis://{}", shards[0].address))]);
     let mut migrate = Process::start(&["migrate"], &place.environment);
     assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
@@ -49,8 +49,8 @@ async fn a_redis_of_several_shards_is_named_with_the_remedy() {
 
 #[tokio::test]
 async fn a_pooler_of_transactions_is_refused_at_the_start_and_named_later_until_it_pools_sessions() {
-    let _room = room::beside_others().await;
-    let (mut place, mut pooler) = (Place::new().await, OwnPooler::start("transaction"));
+    let _permit = machine::beside_others().await;
+    let (mut place, mut pooler) = (Deployment::new().await, OwnPooler::start("transaction"));
     let database = place.told("USHER_POSTGRES__URL").rsplit_once('/').unwrap().1.to_owned();
     place.tell(&[("USHER_POSTGRES__URL", pooler.url(&database))]);
     let mut migrate = Process::start(&["migrate"], &place.environment);
@@ -79,8 +79,8 @@ async fn a_pooler_of_transactions_is_refused_at_the_start_and_named_later_until_
 
 #[tokio::test]
 async fn who_asks_an_emptied_redis_is_told_to_come_again_and_never_that_they_have_no_place() {
-    let _room = room::beside_others().await;
-    let (mut place, redis) = (Place::new().await, OwnRedis::start());
+    let _permit = machine::beside_others().await;
+    let (mut place, redis) = (Deployment::new().await, OwnRedis::start());
     place.tell(&[("USHER_REDIS__URL", format!("redis://{}", redis.address))]);
     let mut roles = Roles::start(&place, 1).await;
     let doors = roles.doors("journey");

@@ -7,10 +7,10 @@ use serde_json::json;
 use uuid::Uuid;
 
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process};
 use crate::released::{goes_on, play, with_claims};
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 use crate::shop::Shop;
 
 type Environment = Vec<(String, String)>;
@@ -35,11 +35,11 @@ fn setting(name: &str, value: impl ToString) -> (String, String) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
     shop.refuse();
     let data = dir.path().join("data").display().to_string();
-    let mut place = Place::new().await;
+    let mut place = Deployment::new().await;
     place.environment.extend([shop.setting(), with_claims(dir.path()), setting("USHER_DATA__DIR", &data)]);
     let mut migrate = Process::start(&["migrate"], &place.environment);
     assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
@@ -74,7 +74,7 @@ async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
     shop.refuse();
     let [data, backup, again] =
@@ -108,7 +108,7 @@ async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
 
 #[tokio::test]
 async fn what_cannot_be_copied_is_left_as_it_is_and_said() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let [data, other] = ["data", "other"].map(|name| dir.path().join(name).display().to_string());
     let environment = |data: &str| -> Environment {

@@ -6,8 +6,8 @@ use std::net::{TcpListener, TcpStream};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process, binary};
-use crate::room;
 
 /// When polling and reading give up.
 const PATIENCE: Duration = Duration::from_secs(120);
@@ -58,7 +58,7 @@ fn asking(process: &Process, request: &str) -> TcpStream {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_stop_answers_what_is_under_way_and_takes_nothing_new() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = serve(&dir);
     usher.ready().await;
@@ -86,7 +86,7 @@ async fn a_stop_answers_what_is_under_way_and_takes_nothing_new() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_stuck_client_does_not_hold_a_stop_up() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = serve(&dir);
     usher.ready().await;

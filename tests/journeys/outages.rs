@@ -10,10 +10,10 @@ use usher_projector::queue::QueueReader;
 use usher_projector::queue::redis::{self, RedisQueues};
 
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::process::Process;
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::{Place, Shared, Stack};
+use crate::servers::{Deployment, Shared, Stack};
 use crate::shop::Shop;
 
 /// How long a role may take to notice.
@@ -66,9 +66,9 @@ pub(crate) async fn complains(process: &Process, part: &str) -> String {
 async fn servers_that_go_away_are_named_and_waited_for() {
     let shared = STACK.handle();
     let _turn = TURN.lock().await;
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let stack = running(&shared);
-    let place = Place::on(&stack.addresses).await;
+    let place = Deployment::on(&stack.addresses).await;
     let roles = Roles::start(&place, 1).await;
     let doors = roles.doors("journey");
     doors.schedule(40, 10).await;
@@ -132,9 +132,9 @@ async fn servers_that_go_away_are_named_and_waited_for() {
 async fn roles_that_start_before_their_servers_wait_for_them() {
     let shared = STACK.handle();
     let _turn = TURN.lock().await;
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let stack = running(&shared);
-    let place = Place::on(&stack.addresses).await;
+    let place = Deployment::on(&stack.addresses).await;
     for server in ["redis", "postgres"] {
         stack.call(&["service", "stop", server]);
     }
@@ -161,9 +161,9 @@ async fn roles_that_start_before_their_servers_wait_for_them() {
 
 #[tokio::test]
 async fn queue_views_do_not_wait_for_the_database_that_webhooks_need() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (stack, shop) = (Stack::postgres(), Shop::open().await);
-    let mut place = Place::on(&stack.addresses).await;
+    let mut place = Deployment::on(&stack.addresses).await;
     place.environment.push(shop.setting());
     let mut migrate = Process::start(&["migrate"], &place.environment);
     assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());

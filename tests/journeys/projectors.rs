@@ -7,10 +7,10 @@ use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
 
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process};
 use crate::roles::{PARTITIONS, Roles};
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 const PATIENCE: Duration = Duration::from_secs(120);
 
@@ -71,8 +71,8 @@ async fn joins_are_projected(openings: &[Doors]) {
 
 #[tokio::test]
 async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_dies() {
-    let _room = room::beside_others().await;
-    let place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let place = Deployment::new().await;
     let mut roles = Roles::start(&place, 1).await;
     let mut other = Process::start(&["projector"], &place.environment);
     divided(&[&roles.projector, &other], &[2, 2]).await;
@@ -104,13 +104,13 @@ async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_d
 
 #[tokio::test]
 async fn a_spare_projector_is_ready_and_one_with_other_stores_shares_nothing() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     place.tell(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
     let roles = Roles::start(&place, 1).await;
     let mut rebuild = place.clone();
     rebuild.tell(&[("USHER_REDIS__PREFIX", format!("{}-new", place.told("USHER_REDIS__PREFIX")))]);
-    let start = |place: &Place| Process::start(&["projector"], &place.environment);
+    let start = |place: &Deployment| Process::start(&["projector"], &place.environment);
     let (spare, rebuilding) = (start(&place), [start(&rebuild), start(&rebuild)]);
     divided(&[&roles.projector, &spare, &rebuilding[0], &rebuilding[1]], &[0, 0, 1, 1]).await;
     for pair in [[&roles.projector, &spare], rebuilding.each_ref()] {
@@ -121,8 +121,8 @@ async fn a_spare_projector_is_ready_and_one_with_other_stores_shares_nothing() {
 
 #[tokio::test]
 async fn a_projector_that_cannot_write_to_its_store_gives_up_its_partitions() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     let way = place.detour("USHER_POSTGRES__URL");
     let roles = Roles::start(&place, 1).await;
     let url = format!("{}?application_name=unlucky", place.told("USHER_POSTGRES__URL"));
@@ -151,8 +151,8 @@ fn connections(process: &Process, broker: &str) -> BTreeSet<String> {
 
 #[tokio::test]
 async fn a_projector_needs_under_fifty_threads_and_ten_connections() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     // The runtime has a worker per core, however large the machine.
     place.tell(&[("USHER_LOG__PARTITIONS", "16".to_owned()), ("TOKIO_WORKER_THREADS", "4".to_owned())]);
     let roles = Roles::start(&place, 1).await;

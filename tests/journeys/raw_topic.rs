@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::process::Process;
 use crate::roles::PARTITIONS;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 const WITHIN: Duration = Duration::from_secs(120);
 
@@ -27,14 +27,14 @@ struct Record {
     headers: Vec<(String, String)>,
 }
 
-fn config(place: &Place) -> ClientConfig {
+fn config(place: &Deployment) -> ClientConfig {
     let mut config = ClientConfig::new();
     config.set("bootstrap.servers", &place.brokers).set("group.id", "none").set("enable.idempotence", "true");
     config
 }
 
 /// Writes the records of the place's log into `file`.
-pub(crate) fn save(place: &Place, file: &Path) {
+pub(crate) fn save(place: &Deployment, file: &Path) {
     let consumer: BaseConsumer = config(place).create().unwrap();
     let mut lines = String::new();
     for partition in 0..i32::try_from(PARTITIONS).unwrap() {
@@ -71,7 +71,7 @@ fn next(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
 }
 
 /// Makes the place's topics, and appends the records of `file` to its log.
-pub(crate) async fn restore(place: &Place, file: &Path) {
+pub(crate) async fn restore(place: &Deployment, file: &Path) {
     let mut migrate = Process::start(&["migrate"], &without_database(place));
     assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
     let producer: ThreadedProducer<DefaultProducerContext> = config(place).create().unwrap();
@@ -93,6 +93,6 @@ pub(crate) async fn restore(place: &Place, file: &Path) {
 }
 
 /// The database is there already.
-fn without_database(place: &Place) -> Vec<(String, String)> {
+fn without_database(place: &Deployment) -> Vec<(String, String)> {
     place.environment.iter().filter(|(name, _)| name != "USHER_POSTGRES__URL").cloned().collect()
 }

@@ -2,8 +2,8 @@
 
 use std::process::{Command, Stdio};
 
+use crate::machine;
 use crate::process::Process;
-use crate::room;
 
 /// The shell lines between the fences of a section of `page`.
 pub(crate) fn lines_of(page: &str, section: &str) -> Vec<String> {
@@ -41,7 +41,7 @@ pub(crate) fn journey(commands: &str, queries: &str) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn its_journey_ends_with_seats_g7_and_g8_in_one_process() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let settings = [("USHER_DATA__DIR".to_owned(), dir.path().display().to_string())];
     let usher = Process::start(&["serve", "--sample"], &settings);

@@ -11,9 +11,9 @@ use std::fs;
 use usher_backup::inventory;
 
 use self::site::{Site, blocks};
+use crate::machine;
 use crate::released::{check_serve, released, unpack, unpack_serve};
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 use crate::topic::Admin;
 
 const BACKUP: &str = "docs/backup.md";
@@ -29,8 +29,8 @@ const CACHE_TABLES: &str = "
 
 #[tokio::test]
 async fn every_table_is_backed_up_or_a_known_cache() {
-    let _room = room::beside_others().await;
-    let mut site = Site::over(&Place::new().await);
+    let _permit = machine::beside_others().await;
+    let mut site = Site::over(&Deployment::new().await);
     site.run("usher migrate");
     let tables =
         site.run(r#"psql "$USHER_POSTGRES__URL" -Atc 'SELECT relid::regclass FROM pg_stat_user_tables'"#);
@@ -45,7 +45,7 @@ async fn every_table_is_backed_up_or_a_known_cache() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_file_is_backed_up_or_a_known_cache() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (mut site, release) = (Site::new(), released().join("128acf0"));
     // This directory has used every feature that stores something, but for a generated operator key.
     let data = unpack_serve(&release, &site.path(""));
@@ -71,7 +71,7 @@ fn every_shell_block_of_the_backup_page_is_executed_below() {
 
 #[tokio::test]
 async fn a_full_backup_restores_tickets_and_keys_and_repairs_lost_key_files() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let [back_up, restore] = blocks(BACKUP, "Full backups");
     let mut site = Site::new();
     let usher = site.serve().await;
@@ -96,7 +96,7 @@ async fn a_full_backup_restores_tickets_and_keys_and_repairs_lost_key_files() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn lost_state_is_restored_even_after_usher_has_started_without_it() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (mut site, release) = (Site::with_operator(), released().join("128acf0"));
     let ([back_up, _], [repair]) = (blocks(BACKUP, "Full backups"), blocks(BACKUP, "Restoring lost keys"));
     let data = unpack_serve(&release, &site.path(""));
@@ -112,7 +112,7 @@ async fn lost_state_is_restored_even_after_usher_has_started_without_it() {
 
 #[tokio::test]
 async fn incremental_backups_restore_in_order() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let [monday, tuesday, restore] = blocks(BACKUP, "Incremental backups");
     let mut site = Site::new();
     let usher = site.serve().await;
@@ -129,7 +129,7 @@ async fn incremental_backups_restore_in_order() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backups_of_128acf0_restore_and_say_that_they_lack_the_receipt_key() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (mut site, release) = (Site::new(), released().join("128acf0"));
     unpack(&release.join("backups.tar.gz"), &site.path(""));
     site.run("mv full.usher monday.usher; mv incremental.usher tuesday.usher");
@@ -144,7 +144,7 @@ async fn backups_of_128acf0_restore_and_say_that_they_lack_the_receipt_key() {
 
 #[tokio::test]
 async fn a_standby_and_a_torn_copy_take_over() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let ([follow], [salvage]) = (blocks(BACKUP, "Continuous copies"), blocks(BACKUP, "Damaged files"));
     let mut site = Site::new();
     let usher = site.serve().await;
@@ -171,9 +171,9 @@ async fn a_standby_and_a_torn_copy_take_over() {
 
 #[tokio::test]
 async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let [bulk, rest, back] = blocks(BACKUP, "Moving from `serve` to Kafka");
-    let (mut site, place) = (Site::new(), Place::new().await);
+    let (mut site, place) = (Site::new(), Deployment::new().await);
     let usher = site.serve().await;
     site.use_servers(&place);
     site.run(&bulk);
@@ -192,9 +192,9 @@ async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
 
 #[tokio::test]
 async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let [back_up, restore] = blocks(BACKUP, "Backing up Kafka");
-    let place = Place::new().await;
+    let place = Deployment::new().await;
     let mut site = Site::over(&place);
     site.run("usher migrate");
     let roles = site.roles().await;
@@ -212,7 +212,7 @@ async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
 
     site.run(&back_up);
     roles.stop().await;
-    site.use_servers(&Place::new().await);
+    site.use_servers(&Deployment::new().await);
     site.refuses("usher log copy --from backup/usher.usher --to kafka", "usher migrate");
     site.refuses(
         "USHER_POSTGRES__URL= usher log copy --from backup/usher.usher --to kafka",
@@ -225,8 +225,8 @@ async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
 
 #[tokio::test]
 async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
-    let _room = room::beside_others().await;
-    let place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let place = Deployment::new().await;
     let mut site = Site::over(&place);
     site.run("usher migrate");
     let roles = site.roles().await;

@@ -12,8 +12,8 @@ use crate::crowd::Doors;
 use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::readme::{lines_of, run};
 use crate::roles::{PARTITIONS, Roles};
-use crate::servers::Place;
-use crate::{log, room};
+use crate::servers::Deployment;
+use crate::{log, machine};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const OPENING: &str = "rehearsal-of-a-journey";
@@ -48,7 +48,7 @@ fn all_held(report: &Value, visitors: u64) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_documented_rehearsal_brings_its_own_usher_and_every_rule_holds() {
-    let _room = room::loading().await;
+    let _permit = machine::loading().await;
     let dir = tempfile::tempdir().unwrap();
     let lines = lines_of("docs/rehearsal.md", "A rehearsal on this machine").remove(0);
     let (written, smaller) =
@@ -72,7 +72,7 @@ async fn the_documented_rehearsal_brings_its_own_usher_and_every_rule_holds() {
 /// Plays an opening over the servers, with the owner killed when so many were
 /// inside; its report, and how many were by then.
 async fn played_with_the_owner_killed(
-    place: &Place,
+    place: &Deployment,
     roles: &mut Roles,
     mix: &str,
     killed_at: u64,
@@ -96,15 +96,15 @@ async fn played_with_the_owner_killed(
     (report(&dir), killed)
 }
 
-async fn place_with_a_merchant() -> Place {
-    let mut place = Place::new().await;
+async fn place_with_a_merchant() -> Deployment {
+    let mut place = Deployment::new().await;
     place.environment.push(("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned()));
     place
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_rehearsal_whose_owner_is_killed_in_the_middle_loses_nobody() {
-    let _room = room::loading().await;
+    let _permit = machine::loading().await;
     let place = place_with_a_merchant().await;
     let mut roles = Roles::start(&place, 2).await;
     let mix = "--visitors 600 --over 6 --rate 2400 --visit 2 --cut 5 --repeat 10";
@@ -172,7 +172,7 @@ async fn ten_thousand_visitors_share_a_thousand_seats_and_none_is_sold_twice_or_
 
 /// While the owner of their partition is killed in the middle of it.
 async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
-    let _room = room::alone().await;
+    let _permit = machine::alone().await;
     let place = place_with_a_merchant().await;
     let mut roles = Roles::start(&place, 2).await;
     let mix = format!(
@@ -217,7 +217,7 @@ async fn a_crowd_shares_seats(visitors: u64, seats: u64) {
 
 #[tokio::test]
 async fn without_a_log_to_read_there_is_no_verdict_and_without_a_key_no_rehearsal() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let key = ("USHER_AUTH__OPERATOR_KEY".to_owned(), OPERATOR_KEY.to_owned());
     let data = ("USHER_DATA__DIR".to_owned(), dir.path().display().to_string());

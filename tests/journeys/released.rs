@@ -23,9 +23,9 @@ use uuid::Uuid;
 use crate::crowd::{Doors, Visitor};
 use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::roles::PARTITIONS;
-use crate::servers::Place;
+use crate::servers::Deployment;
 use crate::shop::Shop;
-use crate::{raw_topic, room};
+use crate::{machine, raw_topic};
 
 /// The shop's public key, and a claim of hers until the year 2100.
 const JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg":"EdDSA","x":"iojj3XQJ8ZX9UtstPLpdcspnCb8dlBIb83SIAbQPb1w"}]}"#;
@@ -264,7 +264,7 @@ pub(crate) async fn check_serve(folder: &Path, data: &Path) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_folder_of_a_released_serve_opens_whole_and_goes_on() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     if let Some((folder, binary)) = writes() {
         write_serve(&folder, &binary).await;
     }
@@ -276,15 +276,15 @@ async fn the_folder_of_a_released_serve_opens_whole_and_goes_on() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let place = async || {
-        let (mut place, shop) = (Place::new().await, Shop::open().await);
+        let (mut place, shop) = (Deployment::new().await, Shop::open().await);
         place.environment.extend([shop.setting(), with_claims(dir.path()), staff::retired_key_setting()]);
         place.tell(&[("USHER_RECEIPT__KEYS", format!(r#"[{{id = "r", secret = "{}A"}}]"#, "r".repeat(42)))]);
         (place, shop)
     };
-    let start = async |binary: &str, place: &Place| {
+    let start = async |binary: &str, place: &Deployment| {
         let mut migrate = Process::start_other(binary, &["migrate"], &place.environment);
         assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
         let roles = ["command", "projector", "query"]

@@ -6,12 +6,12 @@ use usher_log::partition::partition_of;
 use uuid::Uuid;
 
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process};
 use crate::roles::{PARTITIONS, Roles};
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
-async fn succeeds(place: &Place, words: &[&str]) {
+async fn succeeds(place: &Deployment, words: &[&str]) {
     let mut process = Process::start(words, &place.environment);
     assert_eq!(process.ended().await, Some(0), "{}", process.log());
 }
@@ -46,8 +46,8 @@ async fn assert_sold(doors: &Doors, after: &str, expected: &[&str]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_bookings() {
-    let _room = room::beside_others().await;
-    let (mut place, dir) = (Place::new().await, tempfile::tempdir().unwrap());
+    let _permit = machine::beside_others().await;
+    let (mut place, dir) = (Deployment::new().await, tempfile::tempdir().unwrap());
     let backup = dir.path().join("backup.usher").display().to_string();
     let mut roles = Roles::start(&place, 1).await;
     let doors = roles.doors("gala");

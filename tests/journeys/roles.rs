@@ -13,8 +13,8 @@ use uuid::Uuid;
 use crate::crowd::{Acknowledged, Doors, LONG_LOBBY_S, Load, Visitor};
 use crate::operator::answers_operators;
 use crate::process::Process;
-use crate::servers::Place;
-use crate::{log, room};
+use crate::servers::Deployment;
+use crate::{log, machine};
 
 /// How many partitions the journeys' logs have.
 pub(crate) const PARTITIONS: u32 = 4;
@@ -30,7 +30,7 @@ pub(crate) struct Roles {
 }
 
 impl Roles {
-    pub(crate) async fn start(place: &Place, commands: usize) -> Self {
+    pub(crate) async fn start(place: &Deployment, commands: usize) -> Self {
         let mut migrate = Process::start(&["migrate"], &place.environment);
         assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
         let start = |role: &str| Process::start(&[role], &place.environment);
@@ -141,7 +141,7 @@ pub(crate) async fn whole_journey(doors: &Doors) {
 }
 
 /// Of the two visitors of each journey both entered, and one booked.
-async fn analysts_see_the_funnel(place: &Place) {
+async fn analysts_see_the_funnel(place: &Deployment) {
     let pool = sqlx::PgPool::connect(place.told("USHER_POSTGRES__URL")).await.unwrap();
     let begun = Instant::now();
     let funnel = "SELECT joined, admitted, entered, held, booked FROM analytics.funnel_v1 ORDER BY opening";
@@ -157,7 +157,7 @@ async fn analysts_see_the_funnel(place: &Place) {
 }
 
 /// With another number they would look for an opening in another's partition.
-async fn queries_need_the_logs_number_of_partitions(place: &Place) {
+async fn queries_need_the_logs_number_of_partitions(place: &Deployment) {
     let mut environment = place.environment.clone();
     environment.push(("USHER_LOG__PARTITIONS".to_owned(), "5".to_owned()));
     let mut query = Process::start(&["query"], &environment);
@@ -184,8 +184,8 @@ async fn queries_tell_of_all_routes(roles: &Roles) {
 
 #[tokio::test]
 async fn from_the_lobby_to_the_booking_over_the_servers() {
-    let _room = room::beside_others().await;
-    let place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let place = Deployment::new().await;
     let mut roles = Roles::start(&place, 2).await;
     for role in [&roles.commands[0], &roles.projector, &roles.query] {
         answers_operators(role).await;
@@ -209,8 +209,8 @@ async fn from_the_lobby_to_the_booking_over_the_servers() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: ten failovers under load"]
 async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
-    let _room = room::alone().await;
-    let place = Place::new().await;
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
     let mut roles = Roles::start(&place, 2).await;
     let doors = roles.doors("journey");
     doors.schedule(3_000, 200).await;
@@ -247,8 +247,8 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: a long pause under load"]
 async fn a_zombie_acknowledges_nothing_that_is_not_in_the_log() {
-    let _room = room::alone().await;
-    let place = Place::new().await;
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
     let roles = Roles::start(&place, 2).await;
     let doors = roles.doors("journey");
     doors.schedule(3_000, 200).await;

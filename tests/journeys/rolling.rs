@@ -8,11 +8,11 @@ use std::time::Duration;
 use futures::future::join_all;
 
 use crate::crowd::{Doors, Load, Visitor};
+use crate::machine;
 use crate::process::Process;
 use crate::proxy::Proxy;
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 /// Within this something is acknowledged again and again.
 const GOES_ON_WITHIN: Duration = Duration::from_secs(60);
@@ -69,8 +69,8 @@ async fn look_on(doors: Doors, stop: Arc<AtomicBool>) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: six restarts under load"]
 async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place() {
-    let _room = room::alone().await;
-    let mut place = Place::new().await;
+    let _permit = machine::alone().await;
+    let mut place = Deployment::new().await;
     place.environment.push(("USHER_HTTP__SHUTDOWN_DELAY_S".to_owned(), "3".to_owned()));
     let mut roles = Roles::start(&place, 2).await;
     let (mut projector, mut query) =

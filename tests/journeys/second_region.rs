@@ -8,8 +8,8 @@ use usher_events::time::Timestamp;
 use crate::crowd::{Load, Visitor};
 use crate::process::Process;
 use crate::roles::{PARTITIONS, Roles};
-use crate::servers::{Place, Stack};
-use crate::{log, room};
+use crate::servers::{Deployment, Stack};
+use crate::{log, machine};
 
 /// `docs/disaster-recovery.md` promises that no more than the last seconds are lost.
 const LOST_AT_MOST: Duration = Duration::from_secs(5);
@@ -17,16 +17,16 @@ const LOST_AT_MOST: Duration = Duration::from_secs(5);
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial with two stacks of servers"]
 async fn a_second_region_goes_on_with_all_but_the_last_seconds_of_the_first() {
-    let _room = room::alone().await;
+    let _permit = machine::alone().await;
     let regions = [Stack::up(1), Stack::up(1)];
     let [first, mut second] =
-        [Place::on(&regions[0].addresses).await, Place::on(&regions[1].addresses).await];
+        [Deployment::on(&regions[0].addresses).await, Deployment::on(&regions[1].addresses).await];
     second.tell(&[("USHER_KAFKA__TOPIC", first.topic.clone())]);
     second.topic.clone_from(&first.topic);
     let dir = tempfile::tempdir().unwrap();
     let copy = dir.path().join("log.usher").display().to_string();
     // As infra/modules/log-copy has it: the log alone.
-    let log_of = |place: &Place| -> Vec<_> {
+    let log_of = |place: &Deployment| -> Vec<_> {
         let beside = |name: &str| name.starts_with("USHER_POSTGRES") || name.starts_with("USHER_REDIS");
         place.environment.iter().filter(|(name, _)| !beside(name)).cloned().collect()
     };

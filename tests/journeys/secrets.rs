@@ -10,13 +10,13 @@ use serde_json::{Value, json};
 use sqlx::{AssertSqlSafe, Executor};
 
 use crate::crowd::{Doors, Load};
+use crate::machine;
 use crate::own_redis::OwnRedis;
 use crate::own_redis::free_port;
 use crate::process::Process;
 use crate::roles::Roles;
-use crate::room;
 use crate::secured::{BROKERS, Brokers};
-use crate::servers::{Place, Stack};
+use crate::servers::{Deployment, Stack};
 
 /// How long anything may take.
 const WITHIN: Duration = Duration::from_secs(60);
@@ -171,7 +171,7 @@ impl Watcher {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
     let shared = BROKERS.handle();
-    let _room = room::loading().await;
+    let _permit = machine::loading().await;
     let brokers = shared.get_or_init(Brokers::up);
     let (servers, aws) = (Servers::up(brokers).await, Aws::start(free_port()).await);
     let secret = |n: u32| json!({"kafka": format!("kafka-{n}"), "redis": format!("redis-{n}"), "postgres": format!("postgres-{n}")});
@@ -182,7 +182,7 @@ async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
 
     let mut addresses = servers.postgres.addresses.clone();
     addresses[0].clone_from(&brokers.stack.addresses[0]);
-    let mut place = Place::on(&addresses).await;
+    let mut place = Deployment::on(&addresses).await;
     let part = |key: &str| format!("{{aws_secret = \"usher/servers\", key = \"{key}\"}}");
     place.tell(&aws.account());
     place.tell(&[
@@ -229,7 +229,7 @@ async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
 
 #[tokio::test]
 async fn without_secrets_manager_the_known_secret_serves_on_and_no_role_starts() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let aws = Aws::start(free_port()).await;
     aws.create("usher/operator", &json!("an-operator-key-of-at-least-32-characters")).await;
     let dir = tempfile::tempdir().unwrap();

@@ -10,11 +10,11 @@ use sqlx::{AssertSqlSafe, Executor, Row};
 
 use crate::authority::{Authority, CLIENT, Provider, give};
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::own_redis::free_port;
 use crate::process::Process;
 use crate::roles::{Roles, whole_journey};
-use crate::room;
-use crate::servers::{Place, Shared, Stack};
+use crate::servers::{Deployment, Shared, Stack};
 
 /// How long a fault may take to be told.
 const TOLD_WITHIN: Duration = Duration::from_secs(120);
@@ -119,8 +119,8 @@ impl Brokers {
 }
 
 /// A place whose roles are told `settings` too.
-async fn told(stack: &Stack, settings: &Settings) -> Place {
-    let mut place = Place::on(&stack.addresses).await;
+async fn told(stack: &Stack, settings: &Settings) -> Deployment {
+    let mut place = Deployment::on(&stack.addresses).await;
     place.tell(settings);
     place
 }
@@ -141,7 +141,7 @@ async fn joined_by(brokers: &Brokers, settings: &Settings) -> (Process, Doors) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_way_to_log_in_with_brokers_leads_to_an_acknowledged_join() {
     let shared = BROKERS.handle();
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let brokers = shared.get_or_init(Brokers::up);
     let [others @ .., token]: [Settings; 6] = brokers.ways().try_into().unwrap();
     let (mut by_token, doors) = joined_by(brokers, &token).await;
@@ -159,7 +159,7 @@ async fn every_way_to_log_in_with_brokers_leads_to_an_acknowledged_join() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
     let shared = BROKERS.handle();
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let brokers = shared.get_or_init(Brokers::up);
     let [tls, mutual, password, scram, _, token] = brokers.ways().try_into().unwrap();
     let with = |settings: &Settings, changes: &[(&'static str, &str)]| {
@@ -258,7 +258,7 @@ async fn secure_postgres(url: &str, authority: &Authority) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_tls() {
     let shared = BROKERS.handle();
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let brokers = shared.get_or_init(Brokers::up);
     let authority = &brokers.authority;
     for server in ["redis", "postgres"] {

@@ -10,7 +10,7 @@ use crate::way::Way;
 
 /// What a journey's processes are told.
 #[derive(Debug, Clone)]
-pub(crate) struct Place {
+pub(crate) struct Deployment {
     pub(crate) environment: Vec<(String, String)>,
     pub(crate) brokers: String,
     pub(crate) topic: String,
@@ -23,7 +23,7 @@ fn address(name: &str) -> String {
         .unwrap_or_else(|_| panic!("{name} is not set: run this through `compose/stack run -- cargo test`"))
 }
 
-impl Place {
+impl Deployment {
     /// Topics, keys and a database that nobody else uses, on the stack's servers.
     pub(crate) async fn new() -> Self {
         Self::on(&ADDRESSES.map(address)).await

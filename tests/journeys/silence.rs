@@ -6,11 +6,11 @@ use std::time::{Duration, Instant};
 use sqlx::PgPool;
 
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::outages::says;
 use crate::process::Process;
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 use crate::way::Way;
 
 /// When polling gives up. A step is abandoned after 20 seconds.
@@ -20,7 +20,7 @@ const VIEWS: usize = 4;
 
 /// Roles whose database falls silent when a view commits a visitor's joining;
 /// where that stands.
-async fn silenced(place: &Place, way: &Way) -> (Roles, (i32, i64)) {
+async fn silenced(place: &Deployment, way: &Way) -> (Roles, (i32, i64)) {
     let roles = Roles::start(place, 1).await;
     let doors: Doors = roles.doors("journey");
     doors.schedule(40, 10).await;
@@ -39,8 +39,8 @@ async fn silenced(place: &Place, way: &Way) -> (Roles, (i32, i64)) {
 
 #[tokio::test]
 async fn a_step_over_a_database_that_fell_silent_is_given_up_and_tried_again() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     let database = PgPool::connect(place.told("USHER_POSTGRES__URL")).await.unwrap();
     let way = place.detour("USHER_POSTGRES__URL");
     let (roles, (partition, position)) = silenced(&place, &way).await;
@@ -60,8 +60,8 @@ async fn a_step_over_a_database_that_fell_silent_is_given_up_and_tried_again() {
 
 #[tokio::test]
 async fn a_projector_ends_when_it_is_told_to_whatever_its_database_does() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     let way = place.detour("USHER_POSTGRES__URL");
     let (mut roles, _) = silenced(&place, &way).await;
     roles.projector.signal("TERM");
@@ -71,8 +71,8 @@ async fn a_projector_ends_when_it_is_told_to_whatever_its_database_does() {
 
 #[tokio::test]
 async fn views_that_stand_still_are_named_with_how_far_they_are_behind() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     let way = place.detour("USHER_POSTGRES__URL");
     let (roles, (partition, _)) = silenced(&place, &way).await;
     let begun = Instant::now();
@@ -96,8 +96,8 @@ async fn views_that_stand_still_are_named_with_how_far_they_are_behind() {
 
 #[tokio::test]
 async fn a_projector_is_not_ready_over_empty_views_before_they_have_the_log() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     let way = place.detour("USHER_POSTGRES__URL");
     let mut migrate = Process::start(&["migrate"], &place.environment);
     assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());

@@ -4,7 +4,7 @@ use std::process::{Command, Output};
 
 use crate::own_redis::free_port;
 use crate::process::{Process, binary};
-use crate::{embedded, room};
+use crate::{embedded, machine};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const WEBHOOK_SECRET: &str = "whsec_c21va2UtdGVzdC13ZWJob29rLXNlY3JldA==";
@@ -64,7 +64,7 @@ impl Smoke {
 
 #[tokio::test]
 async fn serve_passes_the_smoke_test_and_only_its_own_data_passes_verification() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (smoke, file) = (Smoke::new(), tempfile::NamedTempFile::new().unwrap());
     let saved = file.path().to_str().unwrap();
     let (original, empty) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());

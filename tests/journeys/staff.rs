@@ -9,10 +9,10 @@ use uuid::Uuid;
 
 use crate::crowd::{Doors, Visitor};
 use crate::embedded::environment;
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process};
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 use crate::shop::Shop;
 
 const PATIENCE: Duration = Duration::from_secs(120);
@@ -73,7 +73,7 @@ fn draft(title: &str) -> Value {
 
 #[tokio::test]
 async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let usher = serve(&dir).await;
     let described: Value =
@@ -105,7 +105,7 @@ async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
 
 #[tokio::test]
 async fn a_key_acts_under_its_name_until_it_is_withdrawn_and_no_backup_brings_it_back() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (dir, copy) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let usher = serve(&dir).await;
     Doors::new(vec![usher.url()], usher.url(), "journey").schedule_in(600, 4, 4).await;
@@ -132,8 +132,8 @@ async fn a_key_acts_under_its_name_until_it_is_withdrawn_and_no_backup_brings_it
 
 #[tokio::test]
 async fn behind_a_balancer_keys_webhooks_and_vitals_are_where_their_methods_lead() {
-    let _room = room::beside_others().await;
-    let (mut place, shop) = (Place::new().await, Shop::open().await);
+    let _permit = machine::beside_others().await;
+    let (mut place, shop) = (Deployment::new().await, Shop::open().await);
     place.tell(&[("USHER_LIMITS__JOINS_PER_ADDRESS_PER_MINUTE", "1".to_owned())]);
     let Roles { commands, projector, query, .. } = &Roles::start(&place, 1).await;
     let command = &commands[0];
@@ -164,7 +164,7 @@ async fn behind_a_balancer_keys_webhooks_and_vitals_are_where_their_methods_lead
 
 #[tokio::test]
 async fn files_from_windows_become_settings_and_a_plan_that_an_opening_takes() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let wide =
         |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
     let (dir, settings) = (tempfile::tempdir().unwrap(), tempfile::NamedTempFile::new().unwrap());
@@ -186,7 +186,7 @@ async fn files_from_windows_become_settings_and_a_plan_that_an_opening_takes() {
 
 #[tokio::test]
 async fn drafts_are_rehearsed_one_at_a_time_and_leave_nothing_behind() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (dir, scratch) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let mut settings = environment(&dir);
     settings.push(("TMPDIR".to_owned(), scratch.path().display().to_string()));
@@ -223,7 +223,7 @@ async fn drafts_are_rehearsed_one_at_a_time_and_leave_nothing_behind() {
 
 #[tokio::test]
 async fn nonsense_from_staff_is_a_problem_with_a_name() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let usher = serve(&dir).await;
     let with_body = ["POST keys", "POST plan-checks", "POST rehearsals"];

@@ -5,8 +5,8 @@ use std::time::Duration;
 use reqwest::StatusCode;
 
 use crate::crowd::{Doors, Visitor};
+use crate::machine;
 use crate::process::{OPERATOR_KEY, Process};
-use crate::room;
 
 /// Two of these within it are one.
 const ONE_REQUEST: Duration = Duration::from_secs(1);
@@ -33,7 +33,7 @@ async fn is_leaving(usher: &Process) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = served_on(&dir, "600").await;
     let doors = Doors::new(vec![usher.url()], usher.url(), "late");
@@ -55,7 +55,7 @@ async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_end_comes_by_itself_and_at_once_after_ctrl_c() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     for (signal, delay_s) in [("TERM", "1"), ("INT", "600")] {
         let dir = tempfile::tempdir().unwrap();
         let mut usher = served_on(&dir, delay_s).await;
@@ -66,7 +66,7 @@ async fn the_end_comes_by_itself_and_at_once_after_ctrl_c() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_process_whose_log_lines_go_nowhere_serves_and_ends_all_the_same() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let settings =
         [("USHER_DATA__DIR", dir.path().to_str().unwrap()), ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY)];

@@ -7,12 +7,12 @@ use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
 
 use crate::crowd::{Load, Visitor};
+use crate::machine;
 use crate::roles::{PARTITIONS, Roles};
-use crate::room;
-use crate::servers::{Place, Stack};
+use crate::servers::{Deployment, Stack};
 
 /// Which broker leads the opening's partition.
-fn leader(place: &Place, opening: &str) -> i32 {
+fn leader(place: &Deployment, opening: &str) -> i32 {
     let partition = partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS);
     let client: BaseConsumer =
         rdkafka::ClientConfig::new().set("bootstrap.servers", &place.brokers).create().unwrap();
@@ -28,9 +28,9 @@ fn leader(place: &Place, opening: &str) -> i32 {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial: needs three brokers"]
 async fn writes_go_on_when_the_leader_of_three_brokers_is_killed() {
-    let _room = room::alone().await;
+    let _permit = machine::alone().await;
     let stack = Stack::three_brokers();
-    let place = Place::on(&stack.addresses).await;
+    let place = Deployment::on(&stack.addresses).await;
     let roles = Roles::start(&place, 2).await;
     let doors = roles.doors("journey");
     doors.schedule(3_000, 200).await;

@@ -11,11 +11,11 @@ use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
 
 use crate::crowd::{Answer, Doors, Visitor};
+use crate::machine;
 use crate::outages::{complains, says};
 use crate::process::Process;
 use crate::roles::{PARTITIONS, Roles};
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 /// Who administers the brokers.
 pub(crate) struct Admin<'a> {
@@ -24,7 +24,7 @@ pub(crate) struct Admin<'a> {
 }
 
 impl<'a> Admin<'a> {
-    pub(crate) fn of(place: &'a Place) -> Self {
+    pub(crate) fn of(place: &'a Deployment) -> Self {
         let client = ClientConfig::new().set("bootstrap.servers", &place.brokers).create().unwrap();
         Self { client, topic: &place.topic }
     }
@@ -71,8 +71,8 @@ async fn join_once(doors: &Doors) -> Answer {
 
 #[tokio::test]
 async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_enough() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     // A command that waited for an owner instead of being refused would outlast the client's timeout.
     place.tell(&[("USHER_WRITER__PATIENCE_MS", "60000".to_owned())]);
     let (roles, admin) = (Roles::start(&place, 1).await, Admin::of(&place));
@@ -110,8 +110,8 @@ async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_
 
 #[tokio::test]
 async fn a_log_whose_beginning_was_deleted_is_told_from_a_new_one() {
-    let _room = room::beside_others().await;
-    let place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let place = Deployment::new().await;
     let (roles, admin) = (Roles::start(&place, 1).await, Admin::of(&place));
     let doors = roles.doors("journey");
     doors.schedule(40, 10).await;

@@ -17,9 +17,9 @@ use tokio::net::TcpListener;
 
 use crate::crowd::Visitor;
 use crate::log;
+use crate::machine;
 use crate::roles::{PARTITIONS, Roles};
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 const PATIENCE: Duration = Duration::from_secs(120);
 
@@ -71,9 +71,9 @@ impl Collector {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let collector = Collector::open().await;
-    let mut place = Place::new().await;
+    let mut place = Deployment::new().await;
     place.tell(&[
         ("USHER_TRACE__OTLP_ENDPOINT", collector.endpoint.clone()),
         ("USHER_TRACE__SAMPLE_RATIO", "1".to_owned()),
@@ -108,8 +108,8 @@ async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_collector_that_is_away_holds_up_nobody() {
-    let _room = room::beside_others().await;
-    let mut place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
     let nobody = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     place.tell(&[
         ("USHER_TRACE__OTLP_ENDPOINT", format!("http://{nobody}")),

@@ -4,9 +4,9 @@
 use std::time::Duration;
 
 use crate::crowd::Load;
+use crate::machine;
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 /// So often every process is replaced.
 const ROUNDS: usize = 10;
@@ -14,8 +14,8 @@ const ROUNDS: usize = 10;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a trial of some minutes"]
 async fn nothing_acknowledged_is_lost_while_every_process_is_replaced_again_and_again() {
-    let _room = room::alone().await;
-    let place = Place::new().await;
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
     let mut roles = Roles::start(&place, 2).await;
     let doors = roles.doors("journey");
     doors.schedule(20_000, 200).await;

@@ -7,9 +7,9 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use crate::crowd::{Doors, LONG_LOBBY_S, Visitor};
+use crate::machine;
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 /// How long an event may take.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -78,8 +78,8 @@ fn one_seat_is(state: &str) -> impl Fn(&Value) -> bool {
 
 #[tokio::test]
 async fn changes_are_told_over_the_servers_and_gone_on_with_by_an_instance_that_began_anew() {
-    let _room = room::beside_others().await;
-    let place = Place::new().await;
+    let _permit = machine::beside_others().await;
+    let place = Deployment::new().await;
     let mut roles = Roles::start(&place, 1).await;
     let doors = roles.doors("journey");
     let scheduled = doors.schedule_in(LONG_LOBBY_S, 40, 10).await;

@@ -8,11 +8,11 @@ use serde_json::json;
 use uuid::Uuid;
 
 use crate::crowd::{Doors, Load, Visitor};
+use crate::machine;
 use crate::outages::complains;
 use crate::process::{OPERATOR_KEY, Process, binary};
 use crate::roles::Roles;
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 /// Within this something is acknowledged again and again.
 const GOES_ON_WITHIN: Duration = Duration::from_secs(60);
@@ -36,8 +36,8 @@ async fn pay(doors: &Doors) -> (u16, String) {
 #[ignore = "a trial with the binary of a9d1706"]
 async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_buy() {
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
-    let _room = room::alone().await;
-    let place = Place::new().await;
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
     // As docs/formats.md says: the tables and the views first, while all else is old.
     let mut roles = Roles::start(&place, 0).await;
     let start = |role: &str| Process::start_other(&old, &[role], &place.environment);
@@ -86,8 +86,8 @@ async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_
 #[ignore = "a trial with the binary of a9d1706"]
 async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
     let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
-    let _room = room::alone().await;
-    let place = Place::new().await;
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
     let roles = Roles::start(&place, 1).await;
     let mut older = Process::start_other(&old, &["command"], &place.environment);
     older.ready().await;

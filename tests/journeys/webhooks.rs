@@ -10,9 +10,9 @@ use usher_log::embedded::EmbeddedLog;
 use crate::crowd::{Doors, Load};
 use crate::process::{OPERATOR_KEY, Process};
 use crate::roles::Roles;
-use crate::servers::Place;
+use crate::servers::Deployment;
 use crate::shop::{Shop, expected};
-use crate::{log, room};
+use crate::{log, machine};
 
 /// How long the last webhooks may take: a lease of a courier that was killed
 /// is over by then.
@@ -25,7 +25,7 @@ async fn operator(method: reqwest::Method, url: &str, key: &str) -> (u16, serde_
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
-    let _room = room::loading().await;
+    let _permit = machine::loading().await;
     let (dir, shop) = (tempfile::tempdir().unwrap(), Shop::open().await);
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
@@ -68,8 +68,8 @@ async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_shop_is_told_everything_in_order_by_projectors_that_are_killed() {
-    let _room = room::loading().await;
-    let (mut place, shop) = (Place::new().await, Shop::open().await);
+    let _permit = machine::loading().await;
+    let (mut place, shop) = (Deployment::new().await, Shop::open().await);
     place.environment.push(shop.setting());
     let mut roles = Roles::start(&place, 1).await;
     let mut other = Process::start(&["projector"], &place.environment);
@@ -92,8 +92,8 @@ async fn a_shop_is_told_everything_in_order_by_projectors_that_are_killed() {
 
 #[tokio::test]
 async fn an_operator_sees_a_dead_letter_and_has_it_sent_again() {
-    let _room = room::beside_others().await;
-    let (mut place, shop) = (Place::new().await, Shop::open().await);
+    let _permit = machine::beside_others().await;
+    let (mut place, shop) = (Deployment::new().await, Shop::open().await);
     place.environment.extend([shop.setting(), ("USHER_WEBHOOKS__REFUSALS".to_owned(), "1".to_owned())]);
     let roles = Roles::start(&place, 1).await;
     shop.answer.store(400, Ordering::Relaxed);

@@ -16,9 +16,9 @@ use usher_command::writer::Owner;
 use usher_events::ids::OpeningId;
 use usher_log::simulated::SimulatedLog;
 
-use crate::calls::{Call, OPERATOR, post, visitor};
-use crate::instance::{Instance, PARTITIONS, until, writer_config};
-use crate::scenes::{CONCERT, admit, confirm, enter, hold, join, opening, present, schedule};
+use crate::http::calls::{Call, OPERATOR, post, visitor};
+use crate::http::instance::{Instance, PARTITIONS, until, writer_config};
+use crate::http::scenes::{CONCERT, admit, confirm, enter, hold, join, opening, present, schedule};
 
 /// How long a forwarder waits in these tests.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(10);
@@ -176,7 +176,7 @@ async fn a_command_that_waited_for_a_writer_goes_to_whoever_takes_the_partition_
     });
     tokio::task::yield_now().await;
     owner.own_everything().await;
-    let answer = crate::instance::read(sent.await.unwrap()).await;
+    let answer = crate::http::instance::read(sent.await.unwrap()).await;
     assert_eq!(answer.expect(201)["opening"], "concert");
 }
 
@@ -295,7 +295,7 @@ async fn nobody_waits_for_an_owner_that_was_replaced() {
     until(|| requests.load(Ordering::SeqCst) > 0).await;
     other.own_everything().await;
     let answer = tokio::time::timeout(PATIENCE, sent).await.expect("the takeover ends the wait");
-    crate::instance::read(answer.unwrap().unwrap()).await.problem(503, "outcome-unknown");
+    crate::http::instance::read(answer.unwrap().unwrap()).await.problem(503, "outcome-unknown");
 }
 
 #[tokio::test]
@@ -352,6 +352,6 @@ async fn a_body_over_the_limit_is_refused_before_it_is_passed_on() {
     let mut body = opening(-1);
     body["title"] = json!("Northern Lights");
     let padded = format!("{body}{}", " ".repeat(64 * 1024));
-    let plans = crate::calls::put("/v1/openings/other").by(OPERATOR).text(&padded);
+    let plans = crate::http::calls::put("/v1/openings/other").by(OPERATOR).text(&padded);
     other.send(&plans).await.expect(201);
 }

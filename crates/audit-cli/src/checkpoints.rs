@@ -23,7 +23,7 @@ use hyper::{Method, Request, StatusCode};
 use secrecy::{ExposeSecret, SecretString};
 use signed_note::{Note, StandardSigner, StandardVerifier, Verifier, VerifierList};
 use tlog_tiles::{Checkpoint, Hash, HashReader, prove_tree, stored_hashes, tree_hash};
-use usher_audit::told::Head;
+use usher_audit::published_heads::Head;
 use usher_events::ids::OpeningId;
 use usher_reach::fetch::Fetcher;
 

@@ -21,7 +21,7 @@ use clap::{Args, Subcommand};
 use serde::Serialize;
 use usher_audit::history::History;
 use usher_audit::words::Clock;
-use usher_backup::logs::Place;
+use usher_backup::logs::Location;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
@@ -70,7 +70,7 @@ pub struct Source {
     /// `kafka:FILE` to use the settings in FILE. Defaults to `kafka` if brokers are configured, otherwise to the
     /// configured data directory.
     #[arg(long, value_name = "PLACE")]
-    log: Option<Place>,
+    log: Option<Location>,
     /// Read only records before this log position, as given in responses and reports.
     #[arg(long, value_name = "POSITION")]
     as_of: Option<AsOf>,
@@ -91,7 +91,7 @@ pub struct OfOpening {
 
 impl OfOpening {
     /// What a log has of an opening before a position, told in UTC.
-    pub fn before(log: Place, as_of: AsOf, opening: OpeningId) -> Self {
+    pub fn before(log: Location, as_of: AsOf, opening: OpeningId) -> Self {
         let source = Source { log: Some(log), as_of: Some(as_of) };
         Self { source, opening, time_zone: Clock::default() }
     }

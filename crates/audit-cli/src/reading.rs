@@ -6,8 +6,8 @@ use std::io::IsTerminal;
 use indicatif::{ProgressBar, ProgressStyle};
 use usher_audit::history::History;
 use usher_audit::judge::{Judge, Seen};
-use usher_audit::told::Head;
-use usher_backup::logs::{Origin, Place, Reading};
+use usher_audit::published_heads::Head;
+use usher_backup::logs::{Location, Origin, Reading};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
@@ -31,11 +31,11 @@ pub(super) struct Read {
     pub(super) is_cut: bool,
 }
 
-pub(super) fn place_of(config: &Config, source: &Source) -> Place {
+pub(super) fn place_of(config: &Config, source: &Source) -> Location {
     match &source.log {
         Some(place) => place.clone(),
-        None if !config.kafka.brokers.is_empty() => Place::Kafka(None),
-        None => Place::Directory(config.data.dir.clone()),
+        None if !config.kafka.brokers.is_empty() => Location::Kafka(None),
+        None => Location::Directory(config.data.dir.clone()),
     }
 }
 

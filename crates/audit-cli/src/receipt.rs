@@ -8,11 +8,11 @@ use clap::Args;
 use secrecy::SecretString;
 use serde::de::DeserializeOwned;
 use usher_audit::history::History;
+use usher_audit::published_heads::Head;
 use usher_audit::referee::{Rule, Violation};
-use usher_audit::told::Head;
 use usher_audit::words::{count, name, some};
 use usher_backup::inventory::RECEIPT_KEY;
-use usher_backup::logs::Place;
+use usher_backup::logs::Location;
 use usher_backup::{log_copy, logs};
 use usher_config::Config;
 use usher_events::event::Signs;
@@ -49,8 +49,8 @@ fn json_of<T: DeserializeOwned>(file: &Path) -> Result<T, Failure> {
 /// The keys of receipts: as configured, or the one that `serve` keeps beside its log.
 pub(super) fn own_keys(config: &Config, source: &Source) -> Result<Vec<(String, SecretString)>, Failure> {
     let made = match reading::place_of(config, source) {
-        Place::Directory(dir) => std::fs::read_to_string(dir.join(RECEIPT_KEY)).ok(),
-        Place::File(_) | Place::Kafka(_) => None,
+        Location::Directory(dir) => std::fs::read_to_string(dir.join(RECEIPT_KEY)).ok(),
+        Location::File(_) | Location::Kafka(_) => None,
     };
     let made = made.map(|secret| SecretString::from(secret.trim().to_owned()));
     key_rings::ring_of(&config.receipt.keys, made).map_err(Failure::asked)

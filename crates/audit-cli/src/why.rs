@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use clap::Args;
-use usher_audit::why::Teller;
+use usher_audit::why::Explainer;
 use usher_config::Config;
 use usher_events::ids::Ticket;
 use usher_text::terminal;
@@ -41,11 +41,11 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     let (history, _) = reading::history(config, &of).await?;
     let clock = &of.time_zone;
     let at = at.map(|at| clock.read(&at, history.began_at())).transpose().map_err(Failure::Asked)?;
-    let teller = Teller { history: &history, clock };
+    let explainer = Explainer { history: &history, clock };
     let story = match (&what.ticket, &what.seat, &what.booking) {
-        (Some(ticket), ..) => teller.ticket(ticket),
-        (_, Some(seat), _) => teller.seat(seat, at),
-        (.., booking) => teller.booking(booking.as_deref().unwrap_or_default()),
+        (Some(ticket), ..) => explainer.ticket(ticket),
+        (_, Some(seat), _) => explainer.seat(seat, at),
+        (.., booking) => explainer.booking(booking.as_deref().unwrap_or_default()),
     };
     Ok(terminal::say(&story.map_err(Failure::asked)?.text(clock, history.partition)))
 }

@@ -28,7 +28,7 @@ use self::side::Side;
 pub(crate) use self::state::Home;
 use self::state::State;
 use crate::inventory::Kind;
-use crate::logs::{Origin, Place, Reading};
+use crate::logs::{Location, Origin, Reading};
 
 const FOLLOW_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -47,13 +47,13 @@ pub enum LogAct {
 pub struct CopyOptions {
     /// The source. It is not changed.
     #[arg(long, value_name = "PLACE")]
-    from: Place,
+    from: Location,
     /// The destination: empty, or an earlier copy of the same log. Nothing else may write there.
     #[arg(long, value_name = "PLACE")]
-    to: Place,
+    to: Location,
     /// Write an incremental backup: only what this earlier copy lacks.
     #[arg(long, value_name = "PLACE", conflicts_with = "follow")]
-    since: Option<Place>,
+    since: Option<Location>,
     /// Keep copying until stopped.
     #[arg(long)]
     follow: bool,
@@ -83,7 +83,7 @@ pub async fn act(config: Config, act: LogAct, stop: CancellationToken) -> Result
 }
 
 /// The key register that is stored with the log at `place`.
-pub async fn stored_register(config: &Config, place: &Place) -> Result<Register, Error> {
+pub async fn stored_register(config: &Config, place: &Location) -> Result<Register, Error> {
     let (mut side, mut state) = (Side::new(config, place)?, State::default());
     if side.home().is_none() {
         side.inspect(true)?;
@@ -101,7 +101,7 @@ struct Copying {
 impl Copying {
     /// Copies what the source has now, and verifies it.
     async fn start(config: &Config, options: &CopyOptions) -> Result<Self, Error> {
-        if options.since.is_some() && !matches!(options.to, Place::File(_)) {
+        if options.since.is_some() && !matches!(options.to, Location::File(_)) {
             return Err(Error::SinceNeedsFile);
         }
         if options.from == options.to {

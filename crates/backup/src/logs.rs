@@ -19,14 +19,14 @@ use crate::cluster::Cluster;
 
 /// Where a log is.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Place {
+pub enum Location {
     /// With the settings in a file, if not with those of this command.
     Kafka(Option<PathBuf>),
     Directory(PathBuf),
     File(PathBuf),
 }
 
-impl FromStr for Place {
+impl FromStr for Location {
     type Err = Infallible;
 
     fn from_str(text: &str) -> Result<Self, Infallible> {
@@ -41,7 +41,7 @@ impl FromStr for Place {
     }
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for Location {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Kafka(None) => f.write_str("kafka"),
@@ -59,11 +59,11 @@ pub enum Origin {
 }
 
 impl Origin {
-    pub fn of(config: &Config, place: &Place) -> Result<Self, RoleError> {
+    pub fn of(config: &Config, place: &Location) -> Result<Self, RoleError> {
         Ok(match place {
-            Place::Kafka(file) => Self::Cluster(Cluster::of(config, file.as_deref())?),
-            Place::Directory(dir) => Self::File(dir.join(crate::inventory::LOG), Some(dir.clone())),
-            Place::File(file) => Self::File(file.clone(), None),
+            Location::Kafka(file) => Self::Cluster(Cluster::of(config, file.as_deref())?),
+            Location::Directory(dir) => Self::File(dir.join(crate::inventory::LOG), Some(dir.clone())),
+            Location::File(file) => Self::File(file.clone(), None),
         })
     }
 
@@ -117,7 +117,7 @@ impl Reading {
 }
 
 /// The key changes that the log at `place` records before `position`.
-pub async fn logged_keys(config: &Config, place: &Place, position: u64) -> Result<Register, RoleError> {
+pub async fn logged_keys(config: &Config, place: &Location, position: u64) -> Result<Register, RoleError> {
     let origin = Origin::of(config, place)?;
     // This also waits for the leaders of a topic that `migrate` has just created.
     if let Origin::Cluster(cluster) = &origin
@@ -142,12 +142,12 @@ mod tests {
 
     #[test]
     fn a_place_is_a_directory_a_file_or_kafka() {
-        let place = |text: &str| text.parse::<Place>().unwrap();
-        assert_eq!(place("data"), Place::Directory("data".into()));
-        assert_eq!(place("/backup/2026.12.20"), Place::Directory("/backup/2026.12.20".into()));
-        assert_eq!(place("/backup/evening.usher"), Place::File("/backup/evening.usher".into()));
-        assert_eq!(place("kafka"), Place::Kafka(None));
-        assert_eq!(place("kafka:seoul.toml"), Place::Kafka(Some("seoul.toml".into())));
-        assert_eq!(place("./kafka"), Place::Directory("./kafka".into()));
+        let place = |text: &str| text.parse::<Location>().unwrap();
+        assert_eq!(place("data"), Location::Directory("data".into()));
+        assert_eq!(place("/backup/2026.12.20"), Location::Directory("/backup/2026.12.20".into()));
+        assert_eq!(place("/backup/evening.usher"), Location::File("/backup/evening.usher".into()));
+        assert_eq!(place("kafka"), Location::Kafka(None));
+        assert_eq!(place("kafka:seoul.toml"), Location::Kafka(Some("seoul.toml".into())));
+        assert_eq!(place("./kafka"), Location::Directory("./kafka".into()));
     }
 }

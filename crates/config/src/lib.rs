@@ -22,7 +22,7 @@ use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 
 pub use self::pages::Pages;
-use self::secrets::{Contents, Fault, Fetch, Fetched, Keeper, Place, Renewal};
+use self::secrets::{Contents, Fault, Fetch, Fetched, Keeper, Rotation, SecretSource};
 pub use self::servers::{Kafka, Mechanism, Postgres, Redis, Security};
 
 /// The commented defaults, compiled in.
@@ -106,7 +106,7 @@ pub struct Config {
     /// Tells when secrets in them are renewed.
     #[garde(skip)]
     #[serde(skip)]
-    pub renewal: Renewal,
+    pub rotation: Rotation,
 }
 
 #[derive(Debug, Deserialize, Validate)]
@@ -274,7 +274,7 @@ pub struct Writer {
     #[garde(range(min = 100, max = 60_000))]
     pub patience_ms: u64,
     #[garde(skip)]
-    pub pass_over: Vec<usher_command::writer::Place>,
+    pub pass_over: Vec<usher_command::writer::LogLocation>,
 }
 
 #[derive(Debug, Deserialize, Validate)]
@@ -341,7 +341,7 @@ impl Config {
         if !kept.is_empty() {
             let every = Duration::from_secs(config.secrets.renew_every_s);
             let keeper = Keeper { layers: figment, contents: kept, every };
-            config.renewal = keeper.start().map_err(|error| ConfigError::Fetch(error.to_string()))?;
+            config.rotation = keeper.start().map_err(|error| ConfigError::Fetch(error.to_string()))?;
         }
         Ok(config)
     }
@@ -367,7 +367,8 @@ impl Config {
         ];
         let files = files.into_iter().filter(|file| !file.is_empty());
         // What is wrong with one is said where it is used.
-        let read = |file: &str| Some((Place::File(file.into()), std::fs::read_to_string(file).ok()?.into()));
+        let read =
+            |file: &str| Some((SecretSource::File(file.into()), std::fs::read_to_string(file).ok()?.into()));
         files.filter_map(read).collect()
     }
 

@@ -12,11 +12,11 @@ use secrecy::{ExposeSecret, SecretString};
 use tokio::sync::OnceCell;
 use usher_reach::aws::Aws;
 
-pub use self::keeper::{Keeper, Renewal};
-pub use self::reference::{Fault, Place, Reference};
+pub use self::keeper::{Keeper, Rotation};
+pub use self::reference::{Fault, Reference, SecretSource};
 
 /// What stands at each place.
-pub type Contents = BTreeMap<Place, SecretString>;
+pub type Contents = BTreeMap<SecretSource, SecretString>;
 
 /// Whether the same stands at each place.
 fn are_same(one: &Contents, other: &Contents) -> bool {
@@ -27,7 +27,7 @@ fn are_same(one: &Contents, other: &Contents) -> bool {
 }
 
 /// All places that `settings` name.
-pub fn places(settings: &Value) -> Result<BTreeSet<Place>, Fault> {
+pub fn places(settings: &Value) -> Result<BTreeSet<SecretSource>, Fault> {
     let mut places = BTreeSet::new();
     reference::find(settings, "", &mut places)?;
     Ok(places)
@@ -41,10 +41,10 @@ pub struct Fetch {
 }
 
 impl Fetch {
-    pub async fn get(&self, place: &Place) -> Result<SecretString, String> {
+    pub async fn get(&self, place: &SecretSource) -> Result<SecretString, String> {
         match place {
-            Place::File(path) => usher_text::text_file::read(path).map(SecretString::from),
-            Place::Aws(name) => {
+            SecretSource::File(path) => usher_text::text_file::read(path).map(SecretString::from),
+            SecretSource::Aws(name) => {
                 let aws = self.aws.get_or_init(Aws::new).await;
                 aws.secret(name).await.map_err(|error| format!("the secret `{name}`: {error}"))
             }
@@ -53,7 +53,7 @@ impl Fetch {
 
     /// All of them, or why one cannot be had. May be called wherever there is
     /// a runtime or none.
-    pub fn all_at_once(places: &BTreeSet<Place>) -> Result<Contents, String> {
+    pub fn all_at_once(places: &BTreeSet<SecretSource>) -> Result<Contents, String> {
         let fetching = async {
             let (fetch, mut contents) = (Self::default(), Contents::new());
             for place in places {

@@ -10,7 +10,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval_at};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
 use usher_audit_cli::{Failure, OfOpening};
-use usher_backup::logs::{Origin, Place, Reading};
+use usher_backup::logs::{Location, Origin, Reading};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
@@ -58,7 +58,7 @@ async fn export(config: &Config) -> Result<usize, Failure> {
             continue;
         }
         let (format, out) = (config.export.format, folder.join(opening.as_str()));
-        let of = OfOpening::before(Place::Kafka(None), ends.clone(), opening.clone());
+        let of = OfOpening::before(Location::Kafka(None), ends.clone(), opening.clone());
         super::write(config, &Options { of, format, out }).await?;
         exported.0.insert(opening, ends);
         note(&file, &exported)?;
@@ -76,7 +76,7 @@ fn note(file: &Path, exported: &Exported) -> Result<(), Failure> {
 
 /// Where the last record of each opening ends.
 async fn ends(config: &Config) -> Result<BTreeMap<OpeningId, AsOf>, Failure> {
-    let origin = Origin::of(config, &Place::Kafka(None)).map_err(Failure::log)?;
+    let origin = Origin::of(config, &Location::Kafka(None)).map_err(Failure::log)?;
     let partitions = origin.partitions(config).map_err(Failure::log)?;
     let from = (0..partitions).map(|partition| (partition, 0));
     let mut reading = Reading::of(&origin, from).map_err(Failure::log)?;

@@ -41,7 +41,7 @@ pub(super) struct Played {
 }
 
 /// Until when, and who looks on.
-pub(super) struct Around<'a> {
+pub(super) struct Environment<'a> {
     pub(super) at_most: Duration,
     pub(super) stop: CancellationToken,
     pub(super) progress: &'a mut Progress,
@@ -113,12 +113,12 @@ impl<'a> Crowd<'a> {
         mut self,
         mut told: mpsc::Receiver<Done>,
         mut heard: mpsc::Receiver<(u32, Heard)>,
-        around: Around<'_>,
+        around: Environment<'_>,
     ) -> Played {
         for index in 0..self.visitors.len() {
             self.wake(index);
         }
-        let Around { at_most, stop, progress, memory_mib } = around;
+        let Environment { at_most, stop, progress, memory_mib } = around;
         let mut second = 0;
         let curtain = self.began + at_most;
         let mut answers = Vec::with_capacity(BATCH);

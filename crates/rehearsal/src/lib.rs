@@ -27,7 +27,7 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use address::Address;
-use crowd::{Around, Crowd, Played};
+use crowd::{Crowd, Environment, Played};
 use host::{Host, memory_mib, processor_s};
 use lines::Lines;
 pub use options::Options;
@@ -165,7 +165,8 @@ async fn rehearse(
     let (crowd, heard) = Crowd::new(&script, options, lines, began)?;
     let usher = house.host.as_ref().and_then(Host::process);
     let memory = || usher.and_then(memory_mib).map(|(now, _)| now);
-    let around = Around { at_most: options.curtain(), stop, progress: &mut progress, memory_mib: &memory };
+    let around =
+        Environment { at_most: options.curtain(), stop, progress: &mut progress, memory_mib: &memory };
     let mut played = crowd.play(told, heard, around).await;
     let load = load_of(&played, usher);
     rehearsed.took_s = played.took.as_secs_f64();

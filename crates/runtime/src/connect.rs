@@ -14,7 +14,7 @@ use usher_log::kafka::KafkaLog;
 use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_reach::database::{self, Database};
-use usher_reach::renewed::Renewed;
+use usher_reach::rotation::Rotating;
 use usher_reach::trust;
 
 pub use self::brokers::kafka;
@@ -39,15 +39,15 @@ pub fn subject_keys(config: &Config) -> Result<Arc<dyn SubjectKeyStore>, RoleErr
 fn renewed<T: Send + Sync + 'static>(
     config: &Config,
     make: impl Fn(&Config) -> Result<T, RoleError> + Send + 'static,
-) -> Result<Renewed<T>, RoleError> {
-    let value = Renewed::new(make(config)?, config.renewal.renewals());
+) -> Result<Rotating<T>, RoleError> {
+    let value = Rotating::new(make(config)?, config.rotation.trigger());
     let renewing = value.clone();
-    config.renewal.follow(make, move |value| renewing.replace(value));
+    config.rotation.follow(make, move |value| renewing.replace(value));
     Ok(value)
 }
 
 /// How Redis is reached.
-pub fn redis_client(config: &Config) -> Result<Renewed<::redis::Client>, RoleError> {
+pub fn redis_client(config: &Config) -> Result<Rotating<::redis::Client>, RoleError> {
     renewed(config, |config| {
         let redis = &config.redis;
         if redis.url.expose_secret().is_empty() {

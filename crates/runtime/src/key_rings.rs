@@ -18,7 +18,7 @@ use crate::RoleError;
 pub fn keys(config: &Config, more: Vec<KeyConfig>) -> Result<Keys, RoleError> {
     let keys = keys_of(config, more.clone())?;
     let renewing = keys.clone();
-    config.renewal.follow(move |config| keys_of(config, more.clone()), move |keys| renewing.replace(&keys));
+    config.rotation.follow(move |config| keys_of(config, more.clone()), move |keys| renewing.replace(&keys));
     Ok(keys)
 }
 
@@ -45,10 +45,10 @@ fn keys_of(config: &Config, more: Vec<KeyConfig>) -> Result<Keys, RoleError> {
 pub fn draw_keys(config: &Config, made: Option<SecretString>) -> Result<Arc<DrawKeys>, RoleError> {
     let ring = Arc::new(draw_keys_of(config, made.clone())?);
     let renewing = Arc::clone(&ring);
-    config.renewal.follow(
+    config.rotation.follow(
         move |config| draw_keys_of(config, made.clone()),
         move |ring| {
-            if let Err(error) = renewing.renew(&ring) {
+            if let Err(error) = renewing.rotate(&ring) {
                 warn!(%error, "draw.keys: cannot use the new key ring; keeping the previous one");
             }
         },
@@ -76,7 +76,9 @@ fn draw_keys_of(config: &Config, made: Option<SecretString>) -> Result<DrawKeys,
 pub fn passes(config: &Config, made: Option<SecretString>) -> Result<Arc<PassKeys>, RoleError> {
     let ring = Arc::new(passes_of(config, made.clone())?);
     let renewing = Arc::clone(&ring);
-    config.renewal.follow(move |config| passes_of(config, made.clone()), move |ring| renewing.replace(&ring));
+    config
+        .rotation
+        .follow(move |config| passes_of(config, made.clone()), move |ring| renewing.replace(&ring));
     Ok(ring)
 }
 
@@ -105,7 +107,7 @@ pub fn receipts(config: &Config, made: Option<SecretString>) -> Result<Arc<Recei
     let ring = Arc::new(receipts_of(config, made.clone())?);
     let renewing = Arc::clone(&ring);
     config
-        .renewal
+        .rotation
         .follow(move |config| receipts_of(config, made.clone()), move |ring| renewing.replace(&ring));
     Ok(ring)
 }

@@ -7,7 +7,7 @@ use metrics_exporter_prometheus::PrometheusHandle;
 use tokio::net::TcpListener;
 use tracing::{info, warn};
 use usher_config::Config;
-use usher_http::origins::Origins;
+use usher_http::cors::Cors;
 use usher_http::server::{self, Gate, Operations, Readiness};
 use utoipa::openapi::{License, OpenApi};
 
@@ -60,7 +60,7 @@ pub async fn serve(
     let Surroundings { readiness, gate, metrics } = surroundings;
     let operations = Operations { readiness: readiness.clone(), metrics, openapi: openapi.into() };
     let timeout = Duration::from_secs(config.http.timeout_s);
-    let origins = Origins::new(&config.http.allowed_origins);
+    let origins = Cors::new(&config.http.allowed_origins);
     let origins = origins.map_err(|error| RoleError::Setting(format!("http.allowed_origins: {error}")))?;
     let router = server::layered(routes.merge(server::operations(operations)), timeout, gate, &origins);
     info!(address = %listener.local_addr()?, "listening");

@@ -3,7 +3,7 @@
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tracing::warn;
 use usher_config::Config;
-use usher_http::server::Room;
+use usher_http::server::ConnectionLimit;
 
 /// How many files a role may come to open for itself, beside its connections
 /// to the database and to other instances: the log and its snapshots, brokers,
@@ -26,10 +26,10 @@ fn limit() -> u64 {
 }
 
 /// How much room there is for connections beside what the role itself opens.
-pub fn room(config: &Config) -> Room {
+pub fn room(config: &Config) -> ConnectionLimit {
     // An instance has a connection to the owner of each partition.
     let own = OWN + u64::from(config.log.partitions) + u64::from(config.postgres.max_connections);
-    Room::new(limit(), own)
+    ConnectionLimit::new(limit(), own)
 }
 
 /// How many may listen to updates: as many as is promised, or else as many as

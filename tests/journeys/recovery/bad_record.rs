@@ -10,11 +10,11 @@ use uuid::Uuid;
 use super::OPERATIONS;
 use super::site::{Site, blocks, until};
 use crate::crowd::{Doors, Visitor};
-use crate::room;
-use crate::servers::Place;
+use crate::machine;
+use crate::servers::Deployment;
 
 /// Appends a hold of a seat that does not exist, and returns its offset.
-async fn append_bad_hold(place: &Place, visitor: &Visitor) -> u64 {
+async fn append_bad_hold(place: &Deployment, visitor: &Visitor) -> u64 {
     let config =
         KafkaConfig { topic: place.topic.clone(), partitions: 1, ..KafkaConfig::new(&place.brokers) };
     let kafka = KafkaLog::new(config).unwrap();
@@ -36,8 +36,8 @@ async fn append_bad_hold(place: &Place, visitor: &Visitor) -> u64 {
 
 #[tokio::test]
 async fn the_sale_goes_on_once_a_bad_record_is_passed_over_and_skipped() {
-    let _room = room::beside_others().await;
-    let (place, visitor) = (Place::new().await, Visitor::new());
+    let _permit = machine::beside_others().await;
+    let (place, visitor) = (Deployment::new().await, Visitor::new());
     let mut site = Site::over(&place);
     site.run("export USHER_LOG__PARTITIONS=1; usher migrate");
     let roles = site.roles().await;

@@ -6,11 +6,11 @@ use uuid::Uuid;
 
 use super::site::{Running, Site, blocks, until};
 use crate::crowd::Visitor;
+use crate::machine;
 use crate::own_redis::free_port;
 use crate::process::{OPERATOR_KEY, Process};
 use crate::released::{CLAIM_OF_ANN, play, with_claims};
-use crate::room;
-use crate::servers::Place;
+use crate::servers::Deployment;
 
 async fn status(instance: &Process, key: &str) -> u16 {
     let request = reqwest::Client::new().get(format!("{}/v1/vitals", instance.url()));
@@ -33,8 +33,8 @@ async fn replace_operator(instance: &Process) -> String {
 
 #[tokio::test]
 async fn a_revocation_survives_an_unreachable_and_a_new_database() {
-    let _room = room::beside_others().await;
-    let mut site = Site::over(&Place::new().await);
+    let _permit = machine::beside_others().await;
+    let mut site = Site::over(&Deployment::new().await);
     site.run("usher migrate");
     let roles = site.roles().await;
     let chief = replace_operator(roles.command()).await;
@@ -68,7 +68,7 @@ async fn a_revocation_survives_an_unreachable_and_a_new_database() {
 
 #[tokio::test]
 async fn a_revocation_survives_a_lost_or_outdated_key_file() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let mut site = Site::with_operator();
     let usher = site.serve().await;
     site.run("cp data/keys.json outdated.json");
@@ -86,7 +86,7 @@ async fn a_revocation_survives_a_lost_or_outdated_key_file() {
 
 #[tokio::test]
 async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let mut site = Site::with_operator();
     site.set(with_claims(&site.path("")));
     let usher = site.serve().await;
@@ -122,7 +122,7 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
 
 #[tokio::test]
 async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let mut site = Site::with_operator();
     // The generated key, then two configured ones that share an id.
     for letter in ["a", "b"] {

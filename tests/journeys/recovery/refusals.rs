@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::site::Site;
-use crate::room;
+use crate::machine;
 
 /// Leaves `1.usher` (full), `2.usher` to `4.usher` (incremental), and `data`. Each backup has an
 /// opening in another partition, except for the last, which has nothing new.
@@ -27,7 +27,7 @@ fn copy(from: &str, to: &str) -> String {
 
 #[tokio::test]
 async fn missing_reordered_and_foreign_backups_are_refused() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let (mut site, other) = (backed_up().await, backed_up().await);
     let foreign = |file| other.path(file).display().to_string();
     site.refuses(&copy("0.usher", "new"), "No such file");
@@ -57,7 +57,7 @@ async fn missing_reordered_and_foreign_backups_are_refused() {
 
 #[tokio::test]
 async fn a_backup_that_is_truncated_or_damaged_anywhere_is_refused() {
-    let _room = room::beside_others().await;
+    let _permit = machine::beside_others().await;
     let mut site = backed_up().await;
     site.run("rm -r data");
     for file in ["1.usher", "2.usher"] {

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 
 use crate::crowd::Doors;
 use crate::process::{OPERATOR_KEY, Process, binary};
-use crate::servers::Place;
+use crate::servers::Deployment;
 use crate::smoke::{Smoke, Target};
 
 /// The shell blocks under a heading, which must have exactly `N`.
@@ -77,7 +77,7 @@ impl Site {
     }
 
     /// The settings that the roles require.
-    pub(super) fn over(place: &Place) -> Self {
+    pub(super) fn over(place: &Deployment) -> Self {
         let mut site = Self::new();
         site.settings.extend(place.environment.iter().cloned());
         site.run(r#"unset USHER_LOG__PARTITIONS; export USHER_RECEIPT__KEYS="[$(usher key receipt)]""#);
@@ -88,7 +88,7 @@ impl Site {
         self.settings.insert(name, value);
     }
 
-    pub(super) fn use_servers(&mut self, place: &Place) {
+    pub(super) fn use_servers(&mut self, place: &Deployment) {
         let is_server =
             |name: &str| ["KAFKA", "REDIS", "POSTGRES"].iter().any(|server| name.contains(server));
         self.settings.extend(place.environment.iter().filter(|(name, _)| is_server(name)).cloned());

@@ -10,7 +10,7 @@ use super::side::{Ends, Side};
 use super::state::State;
 use super::{CopyOptions, Error};
 use crate::inventory::Kind;
-use crate::logs::{Origin, Place};
+use crate::logs::{Location, Origin};
 
 /// A copy that is known to fit.
 pub(super) struct Plan {
@@ -62,7 +62,7 @@ impl Plan {
         } else {
             continued(&from, &ends, &to.place, &before).await.map_err(|error| match error {
                 Error::Ahead { .. } | Error::Copy(CopyError::Another { .. })
-                    if before.heads.is_empty() && !matches!(to.place, Place::File(_)) =>
+                    if before.heads.is_empty() && !matches!(to.place, Location::File(_)) =>
                 {
                     Error::AlreadyStarted
                 }
@@ -91,7 +91,7 @@ impl Plan {
             Error::Conflict(key) if options.state_only => Error::Regenerated(key),
             error => error,
         })?;
-        if to.home().is_none() && matches!(to.place, Place::Kafka(_)) && state.needs_database(&logged) {
+        if to.home().is_none() && matches!(to.place, Location::Kafka(_)) && state.needs_database(&logged) {
             return Err(Error::NeedsDatabase);
         }
         let manifest = Manifest { format: FORMAT, partitions, base: to.file.base.clone() };
@@ -110,15 +110,15 @@ async fn since(config: &Config, options: &CopyOptions, from: &Side, ends: &Ends)
 }
 
 /// `before`, continued with the source.
-async fn continued(from: &Side, ends: &Ends, place: &Place, before: &Tally) -> Result<Tally, Error> {
+async fn continued(from: &Side, ends: &Ends, place: &Location, before: &Tally) -> Result<Tally, Error> {
     before.reaches(&from.file.base)?;
     ensure_not_ahead(place, before, from, ends)?;
     from.tally_on(before.clone(), ends).await
 }
 
-fn ensure_not_ahead(place: &Place, tally: &Tally, from: &Side, ends: &Ends) -> Result<(), Error> {
+fn ensure_not_ahead(place: &Location, tally: &Tally, from: &Side, ends: &Ends) -> Result<(), Error> {
     // An incremental backup of format 1 does not mention unchanged partitions.
-    let may_omit = from.file.manifest().is_none() && matches!(from.place, Place::File(_));
+    let may_omit = from.file.manifest().is_none() && matches!(from.place, Location::File(_));
     for (&partition, tip) in &tally.tips {
         let offered = ends.get(&partition).copied().unwrap_or(if may_omit { tip.end } else { 0 });
         if offered < tip.end {

@@ -15,19 +15,19 @@ use super::Error;
 use super::file::Contents;
 use super::state::{Home, State};
 use crate::inventory::Kind;
-use crate::logs::{Origin, Place, Reading};
+use crate::logs::{Location, Origin, Reading};
 
 pub(super) type Ends = BTreeMap<Partition, Offset>;
 
 pub(super) struct Side {
-    pub(super) place: Place,
+    pub(super) place: Location,
     pub(super) origin: Origin,
     /// Empty for a topic, and until [`Side::inspect`].
     pub(super) file: Contents,
 }
 
 impl Side {
-    pub(super) fn new(config: &Config, place: &Place) -> Result<Self, Error> {
+    pub(super) fn new(config: &Config, place: &Location) -> Result<Self, Error> {
         Ok(Self { place: place.clone(), origin: Origin::of(config, place)?, file: Contents::default() })
     }
 

@@ -8,7 +8,7 @@ use std::path::Path;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
-use usher_command::claims::{Kept, KeyFiles, SubjectKey, SubjectKeyStore};
+use usher_command::claims::{KeyFiles, StoredKey, SubjectKey, SubjectKeyStore};
 use usher_events::event::Signs;
 use usher_events::ids::OpeningId;
 use usher_http::key_ring::{self, PublicKey};
@@ -101,7 +101,7 @@ impl State {
             (Kind::SubjectKeys, _) => {
                 let store = home.subjects(item);
                 for opening in store.openings().await? {
-                    if let Some(Kept::Key(key)) = store.find(&opening).await? {
+                    if let Some(StoredKey::Key(key)) = store.find(&opening).await? {
                         self.subjects.insert(opening, Some(STANDARD.encode(key.bytes())));
                     }
                 }
@@ -152,10 +152,10 @@ impl State {
                 for (opening, key) in &self.subjects {
                     let invalid = |_| format!("the subject key of `{opening}` has the wrong length");
                     let kept = match key {
-                        Some(key) => {
-                            Kept::Key(SubjectKey::new(STANDARD.decode(key)?.try_into().map_err(invalid)?))
-                        }
-                        None => Kept::Destroyed,
+                        Some(key) => StoredKey::Key(SubjectKey::new(
+                            STANDARD.decode(key)?.try_into().map_err(invalid)?,
+                        )),
+                        None => StoredKey::Destroyed,
                     };
                     home.subjects(item).keep(opening, &kept).await?;
                 }

@@ -7,7 +7,7 @@ use usher_text::terminal;
 
 use super::plan::Plan;
 use crate::inventory::{DRAW_KEY, OPERATOR_HASH};
-use crate::logs::Place;
+use crate::logs::Location;
 
 pub(super) fn print_position(copier: &Copier, plan: &Plan) {
     let ends = (0_u32..).zip(copier.ends()).filter(|(_, end)| *end > 0);
@@ -48,16 +48,16 @@ pub(super) fn warn_of_gaps(Plan { from, to, expected, before, state, .. }: &Plan
         terminal::say(&format!("{} was copied only in part: {damage}\n", from.place));
     }
     match (&from.place, &from.file.trailer) {
-        (Place::Kafka(_), _) if from.home().is_none() => warn!(
+        (Location::Kafka(_), _) if from.home().is_none() => warn!(
             "postgres.url is not set for the source: subject keys and undelivered webhooks are not copied"
         ),
-        (Place::File(_), None) => warn!(
+        (Location::File(_), None) => warn!(
             "the source is a bare log or an unfinished backup: it has no keys and no undelivered webhooks"
         ),
-        (Place::File(_), Some(_)) if from.file.is_open_ended => warn!(
+        (Location::File(_), Some(_)) if from.file.is_open_ended => warn!(
             "the last copy to this backup did not finish: its keys and webhooks may be older than its last record"
         ),
-        (Place::File(_), Some(trailer)) if trailer.manifest.is_none() && !before.tips.is_empty() => {
+        (Location::File(_), Some(trailer)) if trailer.manifest.is_none() && !before.tips.is_empty() => {
             warn!("backup format 1 does not record its predecessor: check that you left out no file")
         }
         _ => {}
@@ -74,7 +74,7 @@ pub(super) fn warn_of_gaps(Plan { from, to, expected, before, state, .. }: &Plan
     {
         warn!(%opening, "the copy has no subject key for this opening: new claims are refused");
     }
-    if matches!(to.place, Place::Kafka(_)) {
+    if matches!(to.place, Location::Kafka(_)) {
         if state.keys.contains_key(DRAW_KEY) {
             warn!(
                 "openings that are not drawn yet need the secret in `draw.key`: add it to draw.keys with the id `local` (docs/backup.md)"

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use figment::Figment;
 use tracing::{info, warn};
-use usher_reach::renewed::{Asking, Renewals};
+use usher_reach::rotation::{Asking, RotationTrigger};
 
 use super::{Contents, Fetch, are_same};
 use crate::Config;
@@ -23,7 +23,7 @@ type Follower = Box<dyn Fn(&Config) + Send>;
 
 /// Tells whoever wants to know when secrets were renewed. Cheap to clone.
 #[derive(Clone, Default)]
-pub struct Renewal(Option<Arc<Shared>>);
+pub struct Rotation(Option<Arc<Shared>>);
 
 #[derive(Default)]
 struct Shared {
@@ -38,16 +38,16 @@ struct Followers {
     newest: Option<Config>,
 }
 
-impl fmt::Debug for Renewal {
+impl fmt::Debug for Rotation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("Renewal").field(&self.0.is_some()).finish()
+        f.debug_tuple("Rotation").field(&self.0.is_some()).finish()
     }
 }
 
-impl Renewal {
+impl Rotation {
     /// For those who are refused with a secret.
-    pub fn renewals(&self) -> Renewals {
-        self.0.as_ref().map(|shared| shared.asking.renewals()).unwrap_or_default()
+    pub fn trigger(&self) -> RotationTrigger {
+        self.0.as_ref().map(|shared| shared.asking.trigger()).unwrap_or_default()
     }
 
     /// Whenever a secret is renewed, has `take` take what `make` makes of the
@@ -80,13 +80,13 @@ pub struct Keeper {
 }
 
 impl Keeper {
-    pub fn start(self) -> Result<Renewal, std::io::Error> {
+    pub fn start(self) -> Result<Rotation, std::io::Error> {
         let shared = Arc::new(Shared::default());
-        let renewal = Renewal(Some(Arc::clone(&shared)));
+        let rotation = Rotation(Some(Arc::clone(&shared)));
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let keeping = move || runtime.block_on(self.keep(&shared));
         std::thread::Builder::new().name("usher-secrets".to_owned()).spawn(keeping)?;
-        Ok(renewal)
+        Ok(rotation)
     }
 
     async fn keep(mut self, shared: &Shared) {

@@ -11,7 +11,7 @@ use super::Contents;
 
 /// Where a value stands.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Place {
+pub enum SecretSource {
     File(PathBuf),
     /// A secret of AWS Secrets Manager, by name or ARN.
     Aws(String),
@@ -28,7 +28,7 @@ pub struct Fault {
 /// What a setting says instead of its value.
 #[derive(Debug)]
 pub struct Reference {
-    place: Place,
+    place: SecretSource,
     /// Which part of it, if it is JSON.
     key: Option<String>,
 }
@@ -54,8 +54,8 @@ impl Reference {
     fn read(table: &Dict) -> Option<Self> {
         let text = |name: &str| table.get(name).map(|value| value.as_str().map(str::to_owned));
         let place = match (text(FILE), text(AWS)) {
-            (Some(path), None) => Place::File(path?.into()),
-            (None, Some(name)) => Place::Aws(name?),
+            (Some(path), None) => SecretSource::File(path?.into()),
+            (None, Some(name)) => SecretSource::Aws(name?),
             _ => return None,
         };
         let key = match text(KEY) {
@@ -105,7 +105,7 @@ fn below(setting: &str, key: impl std::fmt::Display) -> String {
 }
 
 /// Adds all places that `value` names, which is the setting called `setting`.
-pub(super) fn find(value: &Value, setting: &str, places: &mut BTreeSet<Place>) -> Result<(), Fault> {
+pub(super) fn find(value: &Value, setting: &str, places: &mut BTreeSet<SecretSource>) -> Result<(), Fault> {
     if let Some(reference) = Reference::of(value) {
         let reference = reference.map_err(|why| Fault { setting: setting.to_owned(), why })?;
         places.insert(reference.place);
@@ -177,8 +177,8 @@ mod tests {
     /// What becomes of `settings` where a file and a secret say `text`.
     fn read(settings: &str, text: &str) -> Result<Option<Value>, String> {
         let contents = Contents::from([
-            (Place::File("/secret".into()), text.into()),
-            (Place::Aws("usher/db".to_owned()), text.into()),
+            (SecretSource::File("/secret".into()), text.into()),
+            (SecretSource::Aws("usher/db".to_owned()), text.into()),
         ]);
         let defaults = "{postgres = {password = \"\"}, draw = {keys = []}, log = {partitions = 16}}";
         let (settings, defaults) = (settings.parse().unwrap(), defaults.parse().unwrap());

@@ -9,7 +9,7 @@ use usher_config as config;
 use usher_config::{Config, ConfigError, Kafka, Mechanism};
 use usher_log::kafka::{Access, HAS_TLS, KafkaConfig, Login, Security, Tls};
 use usher_reach::fetch::Fetcher;
-use usher_reach::renewed::Renewed;
+use usher_reach::rotation::Rotating;
 use usher_reach::token::ClientCredentials;
 use usher_reach::trust;
 
@@ -43,14 +43,14 @@ fn wrong(what: impl Into<String>) -> RoleError {
 
 /// What is shown to the brokers, and goes on being shown when it is renewed.
 fn security(config: &Config) -> Result<Security, RoleError> {
-    let (renewals, refused) = (config.renewal.renewals(), Arc::new(Notify::new()));
+    let (renewals, refused) = (config.rotation.trigger(), Arc::new(Notify::new()));
     let asked = Arc::clone(&refused);
     let security = Security::new(access(&config.kafka)?, move || {
         renewals.ask();
         asked.notify_one();
     });
     let renewing = security.clone();
-    config.renewal.follow(|config| access(&config.kafka), move |access| renewing.replace(access));
+    config.rotation.follow(|config| access(&config.kafka), move |access| renewing.replace(access));
     if let Some(giver) = giver(config)? {
         tokio::spawn(tokens::keep(giver, security.clone(), refused));
     }
@@ -109,10 +109,10 @@ fn giver(config: &Config) -> Result<Option<Giver>, RoleError> {
         Mechanism::AwsMskIam => Ok(Some(Giver::Aws(config.kafka.region.clone()))),
         Mechanism::OAuthBearer => {
             let fetcher = Fetcher::new().map_err(|error| RoleError::Other(error.to_string()))?;
-            let client = Renewed::from(client(&config.kafka)?);
+            let client = Rotating::from(client(&config.kafka)?);
             let renewing = client.clone();
             let renewed = |config: &Config| self::client(&config.kafka);
-            config.renewal.follow(renewed, move |client| renewing.replace(client));
+            config.rotation.follow(renewed, move |client| renewing.replace(client));
             Ok(Some(Giver::Provider(Box::new(fetcher), client)))
         }
         _ => Ok(None),

@@ -9,7 +9,7 @@ use tracing::{info, warn};
 use usher_log::kafka::{Security, Token};
 use usher_reach::aws::Aws;
 use usher_reach::fetch::Fetcher;
-use usher_reach::renewed::Renewed;
+use usher_reach::rotation::Rotating;
 use usher_reach::token::{self, ClientCredentials};
 
 /// The least time between two tokens, and the most after a failure.
@@ -22,7 +22,7 @@ const USED_FOR: f64 = 0.6;
 /// Who gives tokens.
 pub(super) enum Giver {
     /// An identity provider.
-    Provider(Box<Fetcher>, Renewed<ClientCredentials>),
+    Provider(Box<Fetcher>, Rotating<ClientCredentials>),
     /// The account at Amazon signs them, for a region.
     Aws(String),
 }

@@ -7,11 +7,11 @@ use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::record::MAX_RECORD_BYTES;
 use usher_log::{AppendError, Log, ReadError};
 
-use super::place::{PATIENCE, Place, Reports, read, record};
+use super::test_topics::{PATIENCE, Reports, TestTopics, read, record};
 
 #[tokio::test]
 async fn a_record_is_read_as_it_was_appended() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     let appended = vec![record(u64::MAX, 0), record(5, 1), record(5, 2)];
     log.append(0, appended.clone(), &reports.sink);
@@ -23,7 +23,7 @@ async fn a_record_is_read_as_it_was_appended() {
 
 #[tokio::test]
 async fn each_record_is_reported_once_with_its_own_stamp_and_offset() {
-    let place = Place::new(3).await;
+    let place = TestTopics::new(3).await;
     let (log, mut reports) = (place.log(), Reports::new());
     for burst in 0..50 {
         for partition in 0..3 {
@@ -43,7 +43,7 @@ async fn each_record_is_reported_once_with_its_own_stamp_and_offset() {
 
 #[tokio::test]
 async fn one_call_of_the_sink_tells_of_one_partition() {
-    let place = Place::new(2).await;
+    let place = TestTopics::new(2).await;
     let log = KafkaLog::new(KafkaConfig { producers: 1, ..place.config.clone() }).unwrap();
     let mut reports = Reports::new();
     let (told, mut calls) = tokio::sync::mpsc::unbounded_channel();
@@ -64,7 +64,7 @@ async fn one_call_of_the_sink_tells_of_one_partition() {
 
 #[tokio::test]
 async fn the_largest_record_is_taken_and_a_larger_one_is_refused_for_good() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     let mut largest = record(1, 1);
     largest.value = vec![b'x'; MAX_RECORD_BYTES].into();
@@ -82,7 +82,7 @@ async fn the_largest_record_is_taken_and_a_larger_one_is_refused_for_good() {
 
 #[tokio::test]
 async fn a_partition_that_does_not_exist_is_refused_for_good() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     log.append(1, vec![record(1, 0)], &reports.sink);
     assert!(matches!(reports.take(1).await[0].outcome, Err(AppendError::Terminal(_))));

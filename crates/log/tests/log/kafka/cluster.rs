@@ -10,7 +10,7 @@ use tempfile::TempDir;
 use tokio::sync::{Mutex, MutexGuard};
 use usher_log::kafka::KafkaConfig;
 
-use super::place::{PATIENCE, config};
+use super::test_topics::{PATIENCE, config};
 
 /// Held while a test uses private brokers, so that two clusters never compete for the CPU.
 static TURN: Mutex<()> = Mutex::const_new(());

@@ -2,7 +2,7 @@
 
 use usher_log::kafka::{DeadLetter, DeadLetters, KafkaConfig};
 
-use super::place::{Place, record};
+use super::test_topics::{TestTopics, record};
 use super::topics::made_with;
 
 fn letter(offset: u64) -> DeadLetter {
@@ -17,7 +17,7 @@ fn letter(offset: u64) -> DeadLetter {
 
 #[tokio::test]
 async fn a_dead_letter_keeps_the_record_and_says_why_and_where_from() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let letters = DeadLetters::new(place.config.clone()).unwrap();
     assert_eq!(letters.append(&letter(5)).await, Ok(0));
     let listed = letters.list(10).await.unwrap();
@@ -28,7 +28,7 @@ async fn a_dead_letter_keeps_the_record_and_says_why_and_where_from() {
 
 #[tokio::test]
 async fn the_newest_dead_letters_are_listed_oldest_first() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let letters = DeadLetters::new(place.config.clone()).unwrap();
     for offset in 0..5 {
         letters.append(&letter(offset)).await.unwrap();
@@ -40,14 +40,14 @@ async fn the_newest_dead_letters_are_listed_oldest_first() {
 
 #[tokio::test]
 async fn no_dead_letters_is_an_empty_list() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let letters = DeadLetters::new(place.config.clone()).unwrap();
     assert_eq!(letters.list(10).await.unwrap(), []);
 }
 
 #[tokio::test]
 async fn an_endless_reason_is_cut_and_the_letter_kept() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let letters = DeadLetters::new(place.config.clone()).unwrap();
     letters.append(&DeadLetter { reason: "ü".repeat(1_000_000), ..letter(0) }).await.unwrap();
     let kept = letters.list(1).await.unwrap().remove(0).2;

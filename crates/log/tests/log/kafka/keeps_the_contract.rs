@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex};
 
 use usher_log::Log;
 
-use super::place::Place;
+use super::test_topics::TestTopics;
 use crate::contract;
 
 /// How many logs the suite asks for.
@@ -14,7 +14,7 @@ const LOGS: usize = 6;
 async fn the_kafka_log_keeps_the_contract() {
     let mut places = Vec::new();
     for _ in 0..LOGS {
-        places.push(Place::new(2).await);
+        places.push(TestTopics::new(2).await);
     }
     let places = Mutex::new(places);
     contract::suite(&|| {

@@ -13,7 +13,7 @@ use usher_log::tenure::{Progress, Reign};
 use usher_log::{Log, Report};
 
 use super::cluster::Cluster;
-use super::place::{PATIENCE, Reports, read, record};
+use super::test_topics::{PATIENCE, Reports, read, record};
 
 /// How many records are sent every [`BEAT`].
 const BURST: usize = 10;

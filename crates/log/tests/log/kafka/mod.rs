@@ -7,7 +7,7 @@ mod keeps_the_contract;
 mod lost_burst;
 mod outage;
 mod owners;
-mod place;
 mod reading;
 mod shared_readers;
+mod test_topics;
 mod topics;

@@ -13,7 +13,7 @@ use usher_log::kafka::{
 use usher_log::{AppendError, Log};
 
 use super::cluster::Cluster;
-use super::place::{PATIENCE, Reports, read, record};
+use super::test_topics::{PATIENCE, Reports, read, record};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn writer_and_reader_go_on_after_an_outage_of_all_brokers() {

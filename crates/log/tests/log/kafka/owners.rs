@@ -10,12 +10,12 @@ use usher_events::formats;
 use usher_log::Partition;
 use usher_log::kafka::{KafkaConfig, Members, Suggestions};
 
-use super::place::{PATIENCE, Place, Reports, record};
+use super::test_topics::{PATIENCE, Reports, TestTopics, record};
 
 type Suggested = watch::Receiver<BTreeSet<Partition>>;
 
 /// A member whose silence is noticed soon; the stack's brokers allow it.
-fn config(place: &Place) -> KafkaConfig {
+fn config(place: &TestTopics) -> KafkaConfig {
     KafkaConfig { owners_session: Duration::from_secs(2), ..place.config.clone() }
 }
 
@@ -30,14 +30,14 @@ fn all(partitions: u32) -> BTreeSet<Partition> {
 
 #[tokio::test]
 async fn one_member_is_suggested_all_partitions() {
-    let place = Place::new(6).await;
+    let place = TestTopics::new(6).await;
     let member = Suggestions::join(&config(&place)).unwrap();
     until(&mut member.watch(), |now| *now == all(6)).await;
 }
 
 #[tokio::test]
 async fn two_members_share_and_who_stays_takes_over_from_who_leaves() {
-    let place = Place::new(6).await;
+    let place = TestTopics::new(6).await;
     // Its silence would be noticed only after this test has given up: so it must say that it leaves.
     let leaver = KafkaConfig { owners_session: PATIENCE * 3 / 2, ..place.config.clone() };
     let (first, second) = (Suggestions::join(&leaver).unwrap(), Suggestions::join(&config(&place)).unwrap());
@@ -53,7 +53,7 @@ async fn two_members_share_and_who_stays_takes_over_from_who_leaves() {
 
 #[tokio::test]
 async fn who_stays_keeps_what_it_had_when_another_joins() {
-    let place = Place::new(6).await;
+    let place = TestTopics::new(6).await;
     let first = Suggestions::join(&config(&place)).unwrap();
     let mut of_first = first.watch();
     until(&mut of_first, |now| *now == all(6)).await;
@@ -75,7 +75,7 @@ async fn who_stays_keeps_what_it_had_when_another_joins() {
 
 #[tokio::test]
 async fn the_partitions_of_a_killed_member_are_suggested_to_who_stays() {
-    let place = Place::new(6).await;
+    let place = TestTopics::new(6).await;
     let (member, other) = (Suggestions::join(&config(&place)).unwrap(), OtherProcess::start(&config(&place)));
     let mut suggested = member.watch();
     until(&mut suggested, |now| now.len() == 3).await;
@@ -88,7 +88,7 @@ async fn the_partitions_of_a_killed_member_are_suggested_to_who_stays() {
 
 #[tokio::test]
 async fn the_group_commits_nothing_however_much_is_appended() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     let member = Suggestions::join(&config(&place)).unwrap();
     until(&mut member.watch(), |now| *now == all(1)).await;
@@ -131,7 +131,7 @@ fn join_as_an_older_one(config: &KafkaConfig) -> rdkafka::consumer::BaseConsumer
 
 #[tokio::test]
 async fn each_member_knows_what_the_oldest_of_them_reads() {
-    let place = Place::new(6).await;
+    let place = TestTopics::new(6).await;
     let config = config(&place);
     let member = Suggestions::join(&config).unwrap();
     let mut members = member.members();
@@ -203,7 +203,7 @@ async fn a_member_in_another_process() {
         topic: topic.to_owned(),
         owners_group: group.to_owned(),
         owners_session: Duration::from_secs(2),
-        ..super::place::config(6)
+        ..super::test_topics::config(6)
     };
     let member = Suggestions::join(&config).unwrap();
     until(&mut member.watch(), |now| now.len() == 3).await;

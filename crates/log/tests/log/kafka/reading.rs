@@ -10,11 +10,11 @@ use usher_events::time::Timestamp;
 use usher_log::ReadError;
 use usher_log::tenure::{Cursor, Verdict, named};
 
-use super::place::{PATIENCE, Place, Reports, brokers, read, record};
+use super::test_topics::{PATIENCE, Reports, TestTopics, brokers, read, record};
 
 #[tokio::test]
 async fn a_reader_starts_in_the_middle() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     log.append(0, (0..10).map(|n| record(1, n)).collect(), &reports.sink);
     reports.offsets(10).await;
@@ -24,7 +24,7 @@ async fn a_reader_starts_in_the_middle() {
 
 #[tokio::test]
 async fn a_reader_at_the_end_waits_for_the_next_record() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
@@ -40,7 +40,7 @@ async fn a_reader_at_the_end_waits_for_the_next_record() {
 
 #[tokio::test]
 async fn a_dropped_future_loses_no_record() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     let mut reader = log.read(0, 0);
     let mut offsets = Vec::new();
@@ -58,7 +58,7 @@ async fn a_dropped_future_loses_no_record() {
 
 #[tokio::test]
 async fn a_position_beyond_the_end_cannot_be_read() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     log.append(0, vec![record(1, 0)], &reports.sink);
     reports.offsets(1).await;
@@ -69,7 +69,7 @@ async fn a_position_beyond_the_end_cannot_be_read() {
 
 #[tokio::test]
 async fn the_time_of_a_record_is_the_brokers() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     let before = Timestamp::now();
     log.append(0, vec![record(1, 0)], &reports.sink);
@@ -81,7 +81,7 @@ async fn the_time_of_a_record_is_the_brokers() {
 
 #[tokio::test]
 async fn a_record_that_is_not_ours_is_void_and_followers_go_on() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     log.append(0, vec![record(8, 0), record(8, 1)], &reports.sink);
     reports.offsets(2).await;
@@ -109,7 +109,7 @@ async fn a_record_that_is_not_ours_is_void_and_followers_go_on() {
 
 #[tokio::test]
 async fn what_a_newer_usher_wrote_is_not_passed_over() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     log.append(0, vec![record(8, 0)], &reports.sink);
     reports.offsets(1).await;
@@ -131,7 +131,7 @@ async fn what_a_newer_usher_wrote_is_not_passed_over() {
 
 #[tokio::test]
 async fn dropping_a_reader_does_not_hold_up_the_runtime() {
-    let place = Place::new(4).await;
+    let place = TestTopics::new(4).await;
     let (log, mut reports) = (place.log(), Reports::new());
     let mut readers = Vec::new();
     for partition in 0..4 {
@@ -156,7 +156,7 @@ fn waits() -> u64 {
 
 #[tokio::test]
 async fn the_end_is_the_offset_after_the_last_record() {
-    let place = Place::new(2).await;
+    let place = TestTopics::new(2).await;
     let (log, mut reports) = (place.log(), Reports::new());
     assert_eq!(log.end(1).await, Ok(0));
     log.append(1, (0..3).map(|n| record(1, n)).collect(), &reports.sink);

@@ -8,7 +8,7 @@ use rdkafka::admin::AdminOptions;
 use usher_log::kafka::{check_topic, ensure_topics};
 use usher_log::{Log, LogReader, ReadError};
 
-use super::place::{PATIENCE, Place, Reports, admin, read, record};
+use super::test_topics::{PATIENCE, Reports, TestTopics, admin, read, record};
 
 /// Appends records of 8 KiB: a thousand are several times what is buffered.
 async fn append(log: &dyn Log, partition: u32, offsets: Range<u64>) {
@@ -27,7 +27,7 @@ async fn expect(reader: &mut dyn LogReader, offsets: Range<u64>) {
 
 #[tokio::test]
 async fn a_stalled_reader_blocks_nobody_and_later_misses_nothing() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let log = place.log();
     let (mut stalled, mut active) = (log.read(0, 0), log.read(0, 0));
     assert!(stalled.next().now_or_never().is_none());
@@ -44,7 +44,7 @@ async fn a_stalled_reader_blocks_nobody_and_later_misses_nothing() {
 
 #[tokio::test]
 async fn readers_at_different_offsets_each_get_every_record_while_the_log_grows() {
-    let place = Place::new(2).await;
+    let place = TestTopics::new(2).await;
     let log = &*place.log();
     tokio::join!(append(log, 0, 0..1_000), append(log, 1, 0..1_000));
     let starts = [0, 1, 300, 650, 999, 1_000].into_iter().flat_map(|from| [(0, from), (1, from)]);
@@ -55,7 +55,7 @@ async fn readers_at_different_offsets_each_get_every_record_while_the_log_grows(
 
 #[tokio::test]
 async fn short_lived_and_abandoned_readers_leave_nothing_behind_for_the_next() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let log = place.log();
     append(&*log, 0, 0..1_000).await;
     for from in (0..200).map(|n| n * 617 % 1_000) {
@@ -69,7 +69,7 @@ async fn short_lived_and_abandoned_readers_leave_nothing_behind_for_the_next() {
 
 #[tokio::test]
 async fn a_reader_beyond_the_end_fails_alone() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let log = place.log();
     let mut waiting = log.read(0, 0);
     assert!(waiting.next().now_or_never().is_none());
@@ -83,7 +83,7 @@ async fn a_reader_beyond_the_end_fails_alone() {
 
 #[tokio::test]
 async fn ends_requested_together_are_each_current() {
-    let place = Place::new(3).await;
+    let place = TestTopics::new(3).await;
     let log = place.log();
     for n in 0..5 {
         append(&*log, 1, n..n + 1).await;
@@ -94,7 +94,7 @@ async fn ends_requested_together_are_each_current() {
 
 #[tokio::test]
 async fn a_new_reader_sees_a_replaced_topic_and_not_what_was_cached() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let (log, mut reports) = (place.log(), Reports::new());
     append(&*log, 0, 0..1).await;
     expect(&mut *log.read(0, 0), 0..1).await;

@@ -6,11 +6,11 @@ use usher_log::kafka::{
     ensure_topics, repair_topic,
 };
 
-use super::place::{Place, Reports, admin, config, read, record};
+use super::test_topics::{Reports, TestTopics, admin, config, read, record};
 
 #[tokio::test]
 async fn the_topics_that_migrate_makes_are_fit_for_the_log() {
-    let place = Place::new(16).await;
+    let place = TestTopics::new(16).await;
     let facts = check_topic(&place.config).await.unwrap();
     assert_eq!(facts.partitions, 16);
     assert!(facts.max_message_bytes >= MAX_MESSAGE_BYTES as u64);
@@ -20,7 +20,7 @@ async fn the_topics_that_migrate_makes_are_fit_for_the_log() {
 
 #[tokio::test]
 async fn with_one_broker_a_start_warns_that_its_loss_is_the_logs() {
-    let place = Place::new(1).await;
+    let place = TestTopics::new(1).await;
     let facts = check_topic(&place.config).await.unwrap();
     let warned: Vec<_> = facts.warnings.iter().map(|fault| (fault.setting, fault.severity)).collect();
     assert_eq!((facts.replicas, warned), (1, vec![(Setting::Replicas, Severity::Warn)]));
@@ -37,7 +37,7 @@ async fn a_missing_topic_is_named_and_not_made_by_asking() {
 
 #[tokio::test]
 async fn another_number_of_partitions_than_configured_is_refused() {
-    let place = Place::new(3).await;
+    let place = TestTopics::new(3).await;
     let config = KafkaConfig { partitions: 4, ..place.config.clone() };
     assert_eq!(refused(&config).await, [(Setting::Partitions, "4".to_owned(), "3".to_owned())]);
 }
@@ -127,8 +127,8 @@ async fn brokers_that_are_not_there_are_not_a_missing_topic() {
 }
 
 /// A topic as the log needs it, but for `settings`.
-pub(crate) async fn made_with(settings: &[(&str, &str)]) -> Place {
-    let place = Place { config: config(1) };
+pub(crate) async fn made_with(settings: &[(&str, &str)]) -> TestTopics {
+    let place = TestTopics { config: config(1) };
     let largest = MAX_MESSAGE_BYTES.to_string();
     let mut topic = NewTopic::new(&place.config.topic, 1, TopicReplication::Fixed(1));
     for (name, fit) in [
@@ -145,7 +145,7 @@ pub(crate) async fn made_with(settings: &[(&str, &str)]) -> Place {
     for (name, value) in settings.iter().filter(|(name, _)| *name == "cleanup.policy") {
         topic = topic.set(name, value);
     }
-    let options = AdminOptions::new().operation_timeout(Some(super::place::PATIENCE));
+    let options = AdminOptions::new().operation_timeout(Some(super::test_topics::PATIENCE));
     let made = admin().create_topics([&topic], &options).await.unwrap();
     assert!(made.iter().all(Result::is_ok), "{made:?}");
     // The broker has it before everybody who asks is told of it.

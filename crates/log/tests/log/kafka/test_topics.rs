@@ -35,11 +35,11 @@ pub(crate) fn config(partitions: u32) -> KafkaConfig {
 }
 
 /// Topics that are removed at the end of the test.
-pub(crate) struct Place {
+pub(crate) struct TestTopics {
     pub(crate) config: KafkaConfig,
 }
 
-impl Place {
+impl TestTopics {
     pub(crate) async fn new(partitions: u32) -> Self {
         let place = Self { config: config(partitions) };
         ensure_topics(&place.config).await.expect("the topics can be made");
@@ -51,7 +51,7 @@ impl Place {
     }
 }
 
-impl Drop for Place {
+impl Drop for TestTopics {
     fn drop(&mut self) {
         let KafkaConfig { topic, dead_letter_topic, .. } = self.config.clone();
         let deleted = std::thread::spawn(move || {

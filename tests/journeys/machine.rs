@@ -26,9 +26,9 @@ fn inside() -> MutexGuard<'static, Vec<Need>> {
 }
 
 /// A journey's room, until it ends.
-pub(crate) struct Room(Need);
+pub(crate) struct Permit(Need);
 
-impl Drop for Room {
+impl Drop for Permit {
     fn drop(&mut self) {
         let mut inside = inside();
         if let Some(at) = inside.iter().position(|need| *need == self.0) {
@@ -48,14 +48,14 @@ fn fits(inside: &[Need], need: Need) -> bool {
 }
 
 /// Nobody waits behind somebody who needs more: who fits goes in.
-async fn take(need: Need) -> Room {
+async fn take(need: Need) -> Permit {
     loop {
         let left = LEFT.notified();
         {
             let mut inside = inside();
             if fits(&inside, need) {
                 inside.push(need);
-                return Room(need);
+                return Permit(need);
             }
         }
         left.await;
@@ -63,16 +63,16 @@ async fn take(need: Need) -> Room {
 }
 
 /// For a journey that mostly waits.
-pub(crate) async fn beside_others() -> Room {
+pub(crate) async fn beside_others() -> Permit {
     take(Need::Waits).await
 }
 
 /// For one that keeps the processors busy for much of its time.
-pub(crate) async fn loading() -> Room {
+pub(crate) async fn loading() -> Permit {
     take(Need::Loads).await
 }
 
 /// For one that needs all that there is. Only trials may use it: it serialises the run.
-pub(crate) async fn alone() -> Room {
+pub(crate) async fn alone() -> Permit {
     take(Need::All).await
 }
