@@ -2615,7 +2615,7 @@ export interface components {
          * @description A problem document, with a stable `type` and machine-readable details.
          * @example {
          *       "as_of": "3.1042",
-         *       "detail": "there is no such ticket, as of this answer",
+         *       "detail": "there is no such ticket, as of this response",
          *       "status": 404,
          *       "title": "Resource not found",
          *       "type": "urn:usher:problem:not-found"

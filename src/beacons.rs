@@ -46,8 +46,8 @@ impl Relay {
         let url = format!("{}/{}/public/{round}", self.base, quicknet::CHAIN_HASH);
         let answer = self.fetcher.get(&url, LONGEST_ANSWER, ANSWER_WITHIN).await;
         let answer = answer.map_err(|error| error.to_string())?;
-        let RelayRound { round, signature } =
-            serde_json::from_slice(&answer).map_err(|error| format!("the answer is no round: {error}"))?;
+        let RelayRound { round, signature } = serde_json::from_slice(&answer)
+            .map_err(|error| format!("the response is not a beacon round: {error}"))?;
         Ok(Round { round, signature, randomness: None })
     }
 }

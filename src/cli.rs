@@ -205,7 +205,7 @@ impl Cli {
         };
         let runtime = match runtime {
             Ok(runtime) => runtime,
-            Err(error) => return fail(&format!("no runtime: {error}")),
+            Err(error) => return fail(&format!("cannot start the runtime: {error}")),
         };
         let file = self.config;
         if let Role::Rehearse(options) = self.role {

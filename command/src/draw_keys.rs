@@ -21,14 +21,14 @@ pub enum DrawKeyError {
     #[error("draw key `{0}` is shorter than {MIN_KEY_BYTES} characters")]
     TooShort(String),
     /// Two keys have the same id.
-    #[error("draw key `{0}` is there twice")]
+    #[error("duplicate draw key `{0}`")]
     Twice(String),
     /// A key's id has another secret now: openings that were scheduled with it
     /// could not be drawn.
-    #[error("draw key `{0}` has another secret than before; a new key needs an id of its own")]
+    #[error("the secret of draw key `{0}` has changed; give a new key a new id")]
     Changed(String),
     /// A key that an opening was scheduled with is not there.
-    #[error("no draw key is called `{0}`")]
+    #[error("unknown draw key `{0}`")]
     Unknown(String),
 }
 

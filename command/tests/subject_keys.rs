@@ -145,6 +145,6 @@ async fn a_file_that_is_no_key_is_a_fault_and_is_not_replaced() {
     let store = KeyFiles::new(dir.path().to_owned());
     std::fs::write(dir.path().join("concert.key"), "not a key").unwrap();
     let fault = store.key(&OpeningId::new("concert").unwrap()).await.unwrap_err();
-    assert!(fault.to_string().contains("concert.key is no key"), "{fault}");
+    assert!(fault.to_string().contains("concert.key is not a valid key"), "{fault}");
     assert!(!fault.to_string().contains("not a key"));
 }

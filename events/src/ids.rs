@@ -214,7 +214,7 @@ impl TryFrom<String> for RefundId {
         let read = text.split_once('.').and_then(|(booking, left)| {
             Some(Self { booking: BookingId(booking.parse().ok()?), seats_left: left.parse().ok()? })
         });
-        read.ok_or(InvalidId { expected: "expected a refund's id: a booking's, a full stop and a number" })
+        read.ok_or(InvalidId { expected: "expected a refund id: a booking id, a full stop and a number" })
     }
 }
 

@@ -28,7 +28,7 @@ pub enum InvalidReference {
     #[error("expected a booking reference like K7M-4QXA, of the letters 346789ACEFGHJKMNPQRTWXY")]
     Letters,
     /// A letter is wrong, or two were exchanged.
-    #[error("the reference has a wrong letter, or two were exchanged: read it again")]
+    #[error("the reference has a wrong character, or two are swapped: check it for typos")]
     Check,
 }
 

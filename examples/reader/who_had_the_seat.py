@@ -126,7 +126,7 @@ def is_end(rest: bytes) -> bool:
 def records(file: BinaryIO) -> Iterator[Record]:
     """All records of the file, in the order in which they were written."""
     if file.read(len(TITLE)) != TITLE:
-        raise Unreadable("this is no log of usher, or of another version")
+        raise Unreadable("not an usher log, or an unsupported version")
     while len(head := file.read(FRAME.size)) == FRAME.size:
         data = head + (file.read(FRAME.unpack(head)[1]) if head.startswith(MARK) else b"")
         found = frame(data)

@@ -45,7 +45,7 @@ impl Ahead {
     /// The next step, as soon as there is one. After an error, or a step with
     /// poison, none comes any more.
     pub(crate) async fn next(&mut self) -> Result<Step, ReadError> {
-        let ended = || Err(ReadError::Retryable("the log is read no more".to_owned()));
+        let ended = || Err(ReadError::Retryable("the log reader has stopped".to_owned()));
         self.steps.recv().await.unwrap_or_else(ended)
     }
 }

@@ -184,7 +184,7 @@ impl LagTracker {
             return None;
         }
         let Self { projection, partition, .. } = self;
-        let why = progress.trouble.as_deref().unwrap_or("neither its store nor the log has answered");
+        let why = progress.trouble.as_deref().unwrap_or("neither its store nor the log has responded");
         let lag = progress.lag().map_or_else(String::new, |lag| format!("is {lag} behind the log and "));
         Some(format!(
             "{projection} of partition {partition} {lag}has not moved for {} s: {why}",
@@ -247,7 +247,7 @@ mod tests {
         still.log_ends(12);
         let said = still.stands_still().unwrap();
         let expected = "booking of partition 3 is 2 behind the log and has not moved for 15 s: ";
-        assert_eq!(said, format!("{expected}neither its store nor the log has answered"));
+        assert_eq!(said, format!("{expected}neither its store nor the log has responded"));
         still.is_troubled("Postgres: it is full");
         assert_eq!(still.stands_still().unwrap(), format!("{expected}Postgres: it is full"));
         still.is_at(11);

@@ -58,7 +58,7 @@ pub fn pool(url: &str, connections: u32) -> Result<Database, Error> {
 /// may have no session for more.
 pub async fn shares_sessions(database: &Database) -> Result<bool, Error> {
     if database.options().get_max_connections() < 2 {
-        return Err(Error::Configuration("two connections are needed to tell".into()));
+        return Err(Error::Configuration("detecting a pooler requires two connections".into()));
     }
     let asked = async {
         let (mut one, mut other) = (database.acquire().await?, database.acquire().await?);
@@ -83,7 +83,7 @@ async fn works(connection: &mut PgConnection, within: Duration) -> Result<bool, 
 
 /// What is said of a server that did not answer within so long.
 pub(crate) fn silent(waited: Duration) -> Error {
-    let said = format!("no answer within {} s", waited.as_secs());
+    let said = format!("no response within {} s", waited.as_secs());
     Error::Io(io::Error::new(io::ErrorKind::TimedOut, said))
 }
 

@@ -86,14 +86,14 @@ pub async fn keep_ends(
         let offsets = match try_join_all((0..partitions).map(|partition| log.end(partition))).await {
             Ok(offsets) => offsets,
             Err(fault) => {
-                debug!(%fault, "nobody knows where the log ends");
+                debug!(%fault, "failed to read the log's end offset");
                 continue;
             }
         };
         let ends = Ends { offsets, at: Timestamp::now() };
         let kept = join_all(stores.iter().map(|store| timeout(WRITE_TIMEOUT, store.keep_ends(&ends)))).await;
         for fault in kept.into_iter().flatten().filter_map(Result::err) {
-            debug!(%fault, "where the log ends was not kept");
+            debug!(%fault, "failed to store the log's end offset");
         }
     }
 }

@@ -222,7 +222,7 @@ impl Projection {
                 Ended::Unreadable(reason) => {
                     if !outage.told {
                         let (projection, partition) = (self.store.projection(), self.partition);
-                        error!(projection, partition, reason, "this projection cannot read on");
+                        error!(projection, partition, reason, "this projection cannot continue reading");
                     }
                     self.note_stopped(&reason);
                     self.stand_still(&mut outage, &reason).await;
@@ -246,7 +246,7 @@ impl Projection {
     async fn elsewhere(&self, outage: &mut Outage) {
         metrics::counter!("usher_projection_refused_total", &self.labels()).increment(1);
         let (projection, partition) = (self.store.projection(), self.partition);
-        debug!(projection, partition, "another process moved this view on; reading its checkpoint again");
+        debug!(projection, partition, "another process advanced this view; reloading its checkpoint");
         if std::mem::replace(&mut outage.refused, true) {
             self.pause(outage.wait()).await;
         }
@@ -303,9 +303,12 @@ impl Projection {
                 let (projection, partition, position) =
                     (self.store.projection(), self.partition, checkpoint.position);
                 if self.troubled.fetch_sub(1, Ordering::Relaxed) == 1 {
-                    info!(projection, partition, position, "going on, as all of its partitions do");
+                    info!(
+                        projection,
+                        partition, position, "resumed; all partitions of this projection have recovered"
+                    );
                 } else {
-                    debug!(projection, partition, position, "going on");
+                    debug!(projection, partition, position, "resumed");
                 }
             }
         }
@@ -409,7 +412,13 @@ impl Projection {
             let name = self.store.projection();
             metrics::counter!("usher_void_records_total", "reader" => name).increment(voids.len() as u64);
             let count = voids.len();
-            warn!(projection = name, partition = self.partition, first, count, "void records do not count");
+            warn!(
+                projection = name,
+                partition = self.partition,
+                first,
+                count,
+                "ignored records from a fenced writer"
+            );
         }
     }
 

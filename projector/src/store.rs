@@ -170,7 +170,7 @@ pub struct Act {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum StoreError {
     /// The stored checkpoint is another than the step follows: read it again.
-    #[error("the stored place is another than the step follows")]
+    #[error("the stored checkpoint differs from the expected one")]
     Refused,
     /// The store cannot be reached now.
     #[error("the store cannot be reached: {0}")]

@@ -78,7 +78,7 @@ impl After {
 
 /// The view is behind what the caller saw.
 pub(crate) fn too_late(partition: Partition, position: Offset) -> Problem {
-    Problem::unavailable("view-behind", "the view does not have that yet")
+    Problem::unavailable("view-behind", "the view has not reached that position yet")
         .with("after", AsOf::one(partition, position))
 }
 

@@ -138,7 +138,7 @@ impl RebuildGuard {
 
 fn being_filled(position: Offset, had: Offset) -> Problem {
     let percent = position.saturating_mul(100) / had.max(1);
-    let detail = format!("the view was lost and is being filled again: {percent} % of it is there");
+    let detail = format!("the view was lost and is being rebuilt: {percent} % complete");
     Problem::unavailable("view-filling", detail)
 }
 

@@ -243,7 +243,7 @@ async fn seats(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     if compact && since.is_some() {
-        return Err(Problem::invalid("compact", "changes have one form: ask for them without `compact`"));
+        return Err(Problem::invalid("compact", "changes have no compact form: omit `compact`"));
     }
     let (partition, at_least) = After::new(after).wait(&state, &opening, Views::Booking).await?;
     let kept = state.seats(&opening, partition, &showing, Wanted::at(at_least)).await?;

@@ -192,12 +192,12 @@ async fn refresh(parts: Weak<Parts>, mut changes: Receiver<Arc<Changed>>) {
 /// That a store is away is told in the log by what watches it, and not again
 /// by each query.
 pub(crate) fn away(error: ViewError) -> Problem {
-    tracing::debug!(%error, "a query could not be answered");
+    tracing::debug!(%error, "a query failed");
     Problem::unavailable("view-unavailable", format!("the {} cannot be read now", error.view))
 }
 
 /// 404: not by `as_of`.
 pub(crate) fn missing(what: &str, partition: Partition, position: Offset) -> Problem {
-    Problem::not_found(format!("there is no such {what}, as of this answer"))
+    Problem::not_found(format!("there is no such {what}, as of this response"))
         .with("as_of", AsOf::one(partition, position))
 }

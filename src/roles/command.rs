@@ -102,13 +102,15 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let owned = ownership.await.map_err(|error| RoleError::Other(error.to_string()))?;
     let ended = tokio::task::spawn_blocking(move || match Arc::try_unwrap(writers) {
         Ok(writers) => writers.stop(),
-        Err(_) => warn!("the writers are still in use; their partitions are taken over by others"),
+        Err(_) => warn!("the writers are still in use; other instances will take their partitions over"),
     });
     if tokio::time::timeout(END_WITHIN, ended).await.is_err() {
-        warn!("what is in flight was not acknowledged in time; others take the partitions over");
+        warn!(
+            "in-flight records were not acknowledged in time; other instances will take the partitions over"
+        );
     }
     owned.and(served)?;
-    info!("stopped: everything that was answered is in the log");
+    info!("stopped: every acknowledged command is in the log");
     Ok(())
 }
 
@@ -201,7 +203,7 @@ impl Owning {
             loop {
                 let owns = writers.writers().owned_partitions();
                 if owns != owned {
-                    info!(partitions = ?owns, "this instance decides for these partitions now");
+                    info!(partitions = ?owns, "this instance now owns these partitions");
                     owned = owns;
                 }
                 match writers.caught_up() {
@@ -215,7 +217,7 @@ impl Owning {
                 tokio::select! {
                     changed = suggested.changed() => {
                         if changed.is_err() {
-                            return Err(RoleError::Other("the group of owners has ended".to_owned()));
+                            return Err(RoleError::Other("the consumer group has stopped".to_owned()));
                         }
                         break;
                     }
@@ -246,7 +248,7 @@ impl Owning {
                 info!("there is no other instance to own the partitions");
             }
             () = tokio::time::sleep(HAND_OVER_WITHIN) => {
-                warn!(partitions = ?writers.owned_partitions(), "nobody has taken these partitions over yet");
+                warn!(partitions = ?writers.owned_partitions(), "these partitions have no new owner yet");
             }
         }
         // It may wait for a broker.
@@ -258,7 +260,7 @@ impl Owning {
     /// instead of being kept waiting for an owner.
     fn want(&self, partitions: &[u32], endangered: bool) {
         if endangered {
-            self.gate.close("log-endangered", "what is done now could be lost, so no command is taken");
+            self.gate.close("log-endangered", "refusing commands, because new records could be lost");
         }
         self.writers.want(partitions);
         if !endangered {

@@ -31,7 +31,7 @@ pub(crate) fn reachable(config: &Config, listening: SocketAddr) -> Result<String
         |why: String| Err(RoleError::Setting(format!("http.advertise (USHER_HTTP__ADVERTISE): {why}")));
     let address = advertised(config, listening);
     if config.http.advertise.trim().is_empty() && listening.ip().is_unspecified() {
-        return wrong(format!("needed, since others cannot reach this instance at {listening}"));
+        return wrong(format!("required, because other instances cannot reach this one at {listening}"));
     }
     let plain = address.parse::<axum::http::Uri>().is_ok_and(|uri| {
         uri.scheme_str() == Some("http")
@@ -39,7 +39,7 @@ pub(crate) fn reachable(config: &Config, listening: SocketAddr) -> Result<String
             && uri.path() == "/"
             && uri.query().is_none()
     });
-    if plain { Ok(address) } else { wrong(format!("`{address}` is not like http://10.0.0.7:8081")) }
+    if plain { Ok(address) } else { wrong(format!("`{address}` is not a URL like http://10.0.0.7:8081")) }
 }
 
 /// How many joins are taken.
@@ -59,7 +59,10 @@ pub(crate) fn tell_of_proxies(rates: &Arc<JoinRateLimits>, readiness: Readiness)
         let address = rates.unlisted_proxy().await;
         readiness.set_in_part(
             "limits",
-            format!("all who join through {address} share one limit: if it is your proxy, add it to `limits.trusted_proxies`"),
+            format!(
+                "all joins through {address} share one rate limit: if it is your proxy, add it to \
+                 `limits.trusted_proxies`"
+            ),
         );
     });
 }
@@ -133,13 +136,13 @@ mod tests {
             assert_eq!(told(advertise, listening).as_deref(), Ok(address));
         }
         for (advertise, listening, why) in [
-            ("", "0.0.0.0:8081", "others cannot reach this instance at 0.0.0.0:8081"),
-            ("", "[::]:8081", "others cannot reach this instance at [::]:8081"),
-            ("command-1:8081", "10.0.0.7:8081", "is not like http://10.0.0.7:8081"),
-            ("https://command-1", "10.0.0.7:8081", "is not like"),
-            ("http://command-1/usher", "10.0.0.7:8081", "is not like"),
-            ("http://command-1/?a=b", "10.0.0.7:8081", "is not like"),
-            ("nowhere at all", "10.0.0.7:8081", "is not like"),
+            ("", "0.0.0.0:8081", "cannot reach this one at 0.0.0.0:8081"),
+            ("", "[::]:8081", "cannot reach this one at [::]:8081"),
+            ("command-1:8081", "10.0.0.7:8081", "is not a URL like http://10.0.0.7:8081"),
+            ("https://command-1", "10.0.0.7:8081", "is not a URL like"),
+            ("http://command-1/usher", "10.0.0.7:8081", "is not a URL like"),
+            ("http://command-1/?a=b", "10.0.0.7:8081", "is not a URL like"),
+            ("nowhere at all", "10.0.0.7:8081", "is not a URL like"),
         ] {
             let said = told(advertise, listening).unwrap_err();
             assert!(said.contains("http.advertise") && said.contains(why), "{advertise}: {said}");

@@ -125,7 +125,10 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
         Ok(projected) => projected.map_err(|error| RoleError::Other(error.to_string()))??,
         Err(_) => {
             projecting.abort();
-            warn!("a step is given up, as its server does not answer: it is repeated at the next start");
+            warn!(
+                "abandoning a view update because its store is not responding; it is retried at the next \
+                 start"
+            );
         }
     }
     info!("stopped");
@@ -216,8 +219,8 @@ async fn look_after(
                 (None, None) => readiness.set("projections", Ok(())),
             }
             match &still {
-                Some(why) if !stood_still => warn!(why, "views stand still"),
-                None if stood_still => info!("all views move again"),
+                Some(why) if !stood_still => warn!(why, "views are stalled"),
+                None if stood_still => info!("all views have recovered"),
                 _ => {}
             }
             stood_still = still.is_some();
@@ -259,7 +262,7 @@ pub(crate) async fn act(config: Config, act: ProjectorAct) -> Result<(), RoleErr
             let store = named(&stores, &projection)?;
             match projection::resume(&**store, partition, &by).await.map_err(failed)? {
                 Some(stop) => terminal::say(&format!(
-                    "{projection} of partition {partition} tries offset {} again\n",
+                    "{projection} of partition {partition} retries offset {}\n",
                     stop.offset
                 )),
                 None => terminal::say(&format!("{projection} of partition {partition} has not stopped\n")),
@@ -272,7 +275,9 @@ pub(crate) async fn act(config: Config, act: ProjectorAct) -> Result<(), RoleErr
             let log = KafkaLog::new(kafka).map_err(|error| RoleError::Other(error.to_string()))?;
             projection::skip(&log, &**store, partition, offset, &by, &reason).await.map_err(failed)?;
             info!(projection, partition, offset, by, reason, "a record was skipped");
-            terminal::say(&format!("{projection} of partition {partition} goes on after offset {offset}\n"));
+            terminal::say(&format!(
+                "{projection} of partition {partition} continues after offset {offset}\n"
+            ));
             Ok(())
         }
     }

@@ -82,7 +82,8 @@ async fn check_partitions(queues: RedisQueues, configured: u32) -> Result<(), Ro
             Ok(Some(actual)) if actual == configured => return Ok(()),
             Ok(Some(actual)) => {
                 return Err(RoleError::Setting(format!(
-                    "log.partitions: the views are of a log with {actual} partitions, but {configured} are configured"
+                    "log.partitions: the views were built from a log with {actual} partitions, but \
+                     {configured} are configured"
                 )));
             }
             // Nothing was projected yet, or Redis is away, which readiness says.

@@ -164,14 +164,14 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
         .await
         .map_err(|error| RoleError::Other(error.to_string()))?;
     served.and(minded)?;
-    info!("stopped: everything that was answered is in the log");
+    info!("stopped: every acknowledged command is in the log");
     Ok(())
 }
 
 /// Opens the log in `dir`, which is made where it is not.
 fn open(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> {
     privacy::make(dir).map_err(|error| {
-        RoleError::Setting(format!("data.dir: {} cannot be made or read: {error}", dir.display()))
+        RoleError::Setting(format!("data.dir: {} cannot be created or read: {error}", dir.display()))
     })?;
     let opened = EmbeddedLog::open(&dir.join(LOG), partitions);
     let log = opened.map_err(|error| match error {

@@ -46,7 +46,7 @@ pub(crate) async fn wait_for_topic(
                 let reason = fault.to_string();
                 readiness.set("kafka", Err(reason.clone()));
                 if told != reason {
-                    warn!(reason, "waiting for Kafka and its topic (`usher migrate` makes it)");
+                    warn!(reason, "waiting for Kafka and its topic (`usher migrate` creates it)");
                     told = reason;
                 }
             }
@@ -150,7 +150,7 @@ fn watch<F>(
         let mut well = None;
         loop {
             let looked = tokio::time::timeout(SEEN_WITHIN, look()).await;
-            let looked = looked.unwrap_or_else(|_| Err(format!("no answer within {SEEN_WITHIN:?}")));
+            let looked = looked.unwrap_or_else(|_| Err(format!("no response within {SEEN_WITHIN:?}")));
             if well != Some(looked.is_ok()) {
                 match &looked {
                     Ok(()) => info!(part, "reached"),

@@ -34,7 +34,7 @@ fn store_of(config: &Config) -> Result<KeyStore, RoleError> {
 pub(crate) async fn record_destroyed(config: &Config, opening: OpeningId) -> Result<(), RoleError> {
     let store = store_of(config)?;
     let Some(mut register) = store.read().await.map_err(failed)? else {
-        warn!("there is no key register yet: destroy the key again after restoring a backup");
+        warn!("there is no key store yet: destroy the key again after restoring a backup");
         return Ok(());
     };
     register.record(KeyAction::Destroyed { opening }, "usher subjects");
@@ -45,7 +45,7 @@ pub(crate) async fn record_destroyed(config: &Config, opening: OpeningId) -> Res
 pub(crate) async fn act(config: Config, act: SigningKeysAct) -> Result<(), RoleError> {
     let store = store_of(&config)?;
     let has_database = !matches!(store, KeyStore::Directory(_));
-    let absent = || failed("no key register found: check data.dir or postgres.url");
+    let absent = || failed("no key store found: check data.dir or postgres.url");
     let mut register = store.read().await.map_err(failed)?.ok_or_else(absent)?;
     let mut keys = Vec::new();
     for (signs, name, configured, file) in [

@@ -82,7 +82,7 @@ pub(crate) fn look_after(
                     known = seen;
                 }
                 // Whether brokers are there is looked at elsewhere.
-                Err(fault) => debug!(%fault, "the topic cannot be looked at now"),
+                Err(fault) => debug!(%fault, "cannot inspect the topic now"),
             }
             tokio::time::sleep(LOOK_EVERY).await;
         }
@@ -103,8 +103,8 @@ async fn look(client: &TopicClient, log: &dyn Log, partitions: u32) -> Result<Se
         Ok(facts) => Seen::fit(&facts),
         Err(AdminFault::Missing(topic)) => Seen {
             danger: Some(format!(
-                "the topic `{topic}` is gone, and the log with it: restore it from a backup by `usher log \
-                 copy`, or end all roles and begin a new log by `usher migrate`"
+                "the topic `{topic}` is gone, and the log with it: restore it from a backup with `usher \
+                 log copy`, or stop all roles and start a new log with `usher migrate`"
             )),
             ..Seen::default()
         },
@@ -137,8 +137,8 @@ pub(crate) async fn what_is_gone(log: &dyn Log, partitions: u32) -> Danger {
 fn say(seen: &Seen, known: &Seen) {
     if seen.danger != known.danger {
         match &seen.danger {
-            Some(why) => error!(why, "the log is in danger: nothing is written to it"),
-            None => info!("the log's topic is as it should be again"),
+            Some(why) => error!(why, "the log is at risk of data loss; refusing writes"),
+            None => info!("the log's topic is configured correctly again"),
         }
     }
     if seen.unfit != known.unfit
@@ -147,7 +147,7 @@ fn say(seen: &Seen, known: &Seen) {
         error!(why, "the log's topic was changed: no role would start now");
     }
     for warning in seen.warnings.iter().filter(|warning| !known.warnings.contains(warning)) {
-        warn!(warning, "the log's topic is not as it should be");
+        warn!(warning, "the log's topic is misconfigured");
     }
 }
 

@@ -54,7 +54,10 @@ pub(super) async fn heed(
 
 fn older(members: &Members) -> String {
     let oldest = members.oldest.join(", ");
-    format!("an older usher runs at {oldest}: what it could not read is refused until it is replaced")
+    format!(
+        "an older usher runs at {oldest}: commands whose events it cannot read are refused until it is \
+         upgraded"
+    )
 }
 
 #[cfg(test)]

@@ -152,7 +152,7 @@ struct WebhooksState {
 
 fn away(error: OutboxError) -> Problem {
     tracing::debug!(%error, "failed to query the outbox");
-    Problem::unavailable("outbox-unavailable", "the outbox of webhooks cannot be reached now")
+    Problem::unavailable("outbox-unavailable", "the webhook outbox cannot be reached now")
 }
 
 /// A pending or dead-lettered webhook.
@@ -262,7 +262,8 @@ async fn redrive(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let actor = state.keys.caller(&headers)?.operator(&opening)?;
-    let outbox = state.outbox.ok_or_else(|| Problem::not_found("this instance knows no receiver"))?;
+    let outbox =
+        state.outbox.ok_or_else(|| Problem::not_found("no receiver is configured on this instance"))?;
     let lines = outbox.lines(&opening).await.map_err(away)?;
     if !lines.iter().any(|line| line.receiver == receiver) {
         return Err(Problem::not_found("there is no such receiver"));

@@ -69,7 +69,7 @@ async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
     let (code, said) = audit(dir.path(), "why --opening audited --seat S1").await;
     assert!(code == 0 && said.contains("had 1 holder"), "{said}");
     let (code, said) = audit(dir.path(), "why --opening another --seat S1").await;
-    assert!(code == 2 && said.contains("has nothing of an opening `another`"), "{said}");
+    assert!(code == 2 && said.contains("has no records of opening `another`"), "{said}");
 
     // More happens; up to the same position the page is the same.
     let page = |name: &str| dir.path().join(name);

@@ -126,7 +126,7 @@ async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_othe
     }
     others_are_served(&usher, &doors).await;
     let said: Value = usher.readiness().await.unwrap();
-    assert!(said["parts"]["connections"].as_str().unwrap().contains("limit of open files"), "{said}");
+    assert!(said["parts"]["connections"].as_str().unwrap().contains("open file limit"), "{said}");
 
     drop((pages, silent));
     logged(&usher, "accepting connections again").await;

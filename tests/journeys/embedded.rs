@@ -37,7 +37,7 @@ async fn from_the_lobby_to_the_booking_in_one_process() {
     let sample = Doors { opening: "concert".to_owned(), ..doors.clone() };
     assert_eq!(sample.query("", "").await.body["seats"]["free"], 974);
     usher.stop().await;
-    assert!(usher.log().contains("stopped: everything that was answered is in the log"), "{}", usher.log());
+    assert!(usher.log().contains("stopped: every acknowledged command is in the log"), "{}", usher.log());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -172,7 +172,7 @@ async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
     usher.ready().await;
     let partition = |name: &str| partition_of(&OpeningId::new(name).unwrap(), 4);
     let named = usher.readiness().await.unwrap()["parts"]["writer"].to_string();
-    let expected = format!("partition {}: draw key `local` does not open", partition("journey"));
+    let expected = format!("partition {}: draw key `local` does not match", partition("journey"));
     assert!(named.contains(&expected), "{named}");
     let other = (0..).map(|n| format!("other-{n}")).find(|name| partition(name) != partition("journey"));
     let doors = Doors::new(vec![usher.url()], usher.url(), &other.unwrap());

@@ -124,8 +124,8 @@ async fn what_cannot_be_copied_is_left_as_it_is_and_said() {
     for (from, to, more, said) in [
         (&*data, &*other, &[][..], "another process has"),
         ("nowhere", "copy.usher", &[], "nowhere/log.usher: No such file"),
-        (&*picture, "copy.usher", &[], "this is no log of usher"),
-        (&*data, &*picture, &[], "this is no log of usher"),
+        (&*picture, "copy.usher", &[], "not an usher log"),
+        (&*data, &*picture, &[], "not an usher log"),
         (&*data, "kafka", &[], "kafka.brokers"),
         (&*data, "rest", &["--since", &*other], "--since writes a part of a log"),
     ] {

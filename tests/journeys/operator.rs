@@ -81,7 +81,7 @@ async fn a_stop_answers_what_is_under_way_and_takes_nothing_new() {
     for line in log.lines() {
         serde_json::from_str::<serde_json::Value>(line).expect("every line of the log is JSON");
     }
-    assert!(log.lines().last().unwrap().contains("everything that was answered is in the log"), "{log}");
+    assert!(log.lines().last().unwrap().contains("every acknowledged command is in the log"), "{log}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -162,7 +162,7 @@ async fn queries_need_the_logs_number_of_partitions(place: &Deployment) {
     environment.push(("USHER_LOG__PARTITIONS".to_owned(), "5".to_owned()));
     let mut query = Process::start(&["query"], &environment);
     assert_eq!(query.ended().await, Some(1), "{}", query.log());
-    let said = "the views are of a log with 4 partitions, but 5 are configured";
+    let said = "built from a log with 4 partitions, but 5 are configured";
     assert!(query.log().contains(said), "{}", query.log());
 }
 

@@ -170,17 +170,17 @@ async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
     let without_certificate = &[("USHER_KAFKA__CERTIFICATE_FILE", ""), ("USHER_KAFKA__KEY_FILE", "")];
     for (settings, said) in [
         (vec![tls[0].clone()], "set `kafka.security = \"tls\"`"),
-        (with(&tls, &[("USHER_KAFKA__BROKERS", plain)]), "does not speak TLS"),
-        (with(&tls, &[("USHER_KAFKA__CA_FILE", "")]), "signed by nobody who is trusted here"),
+        (with(&tls, &[("USHER_KAFKA__BROKERS", plain)]), "does not use TLS on this port"),
+        (with(&tls, &[("USHER_KAFKA__CA_FILE", "")]), "signed by an untrusted CA"),
         (
             with(&tls, &[("USHER_KAFKA__BROKERS", &tls[0].1.replace("127.0.0.1", "localhost"))]),
             "for another address",
         ),
-        (with(&mutual, without_certificate), "wants a certificate that it trusts"),
+        (with(&mutual, without_certificate), "requires a trusted client certificate"),
         (with(&password, &[("USHER_KAFKA__PASSWORD", "wrong")]), "refuses the login"),
         (with(&scram, &[("USHER_KAFKA__PASSWORD", "wrong")]), "refuses the login"),
         (password[..3].to_vec(), "set `kafka.mechanism`"),
-        (with(&scram, &[("USHER_KAFKA__MECHANISM", "PLAIN")]), "(`kafka.mechanism`), but SCRAM-SHA-"),
+        (with(&scram, &[("USHER_KAFKA__MECHANISM", "PLAIN")]), "(`kafka.mechanism`), only SCRAM-SHA-"),
         (with(&token, &[("USHER_KAFKA__CLIENT_SECRET", "wrong")]), "invalid_client: no such client"),
     ] {
         let place = told(&brokers.stack, &settings).await;

@@ -113,7 +113,7 @@ fn read(dir: &Path, opening: &OpeningId) -> io::Result<StoredKey> {
     let text = fs::read_to_string(key_file(dir, opening))?;
     match usher_http::auth::secret(text.trim()) {
         Some(bytes) => Ok(StoredKey::Key(SubjectKey::new(bytes))),
-        None => Err(io::Error::new(ErrorKind::InvalidData, format!("{opening}.key is no key"))),
+        None => Err(io::Error::new(ErrorKind::InvalidData, format!("{opening}.key is not a valid key"))),
     }
 }
 

@@ -52,7 +52,7 @@ pub enum KeySetError {
     #[error("TLS: {0}")]
     Tls(#[from] rustls::Error),
     /// It is no JSON Web Key Set.
-    #[error("no JSON Web Key Set: {0}")]
+    #[error("not a JSON Web Key Set: {0}")]
     Form(#[from] serde_json::Error),
     /// It is larger than this takes.
     #[error("too large: more than {MAX_BYTES} bytes or {MAX_KEYS} keys")]

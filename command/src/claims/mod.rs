@@ -100,7 +100,7 @@ impl Claims {
     ) -> Result<Hash, NoSubject> {
         match &self.keys {
             Some(keys) => keys.subject(opening, person, is_unused).await,
-            None => Err(StoreFault("there is none".to_owned()).into()),
+            None => Err(StoreFault("not configured".to_owned()).into()),
         }
     }
 }

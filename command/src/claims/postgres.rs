@@ -46,7 +46,7 @@ impl SubjectKeyStore for PostgresKeys {
             return Ok(None);
         };
         let Some(bytes) = found else { return Ok(Some(StoredKey::Destroyed)) };
-        let bytes = bytes.try_into().map_err(|_| fault("a key of another length"))?;
+        let bytes = bytes.try_into().map_err(|_| fault("the stored key has the wrong length"))?;
         Ok(Some(StoredKey::Key(SubjectKey::new(bytes))))
     }
 

@@ -72,7 +72,7 @@ pub enum StoredKey {
 
 /// The store cannot be used now.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("the store of subject keys: {0}")]
+#[error("subject key store: {0}")]
 pub struct StoreFault(pub String);
 
 /// Where subject keys are kept. All instances of a deployment use one store.
@@ -152,7 +152,7 @@ impl SubjectKeys {
         };
         match kept {
             StoredKey::Key(key) => {
-                key.subject(person).ok_or_else(|| StoreFault("a key of no length".to_owned()).into())
+                key.subject(person).ok_or_else(|| StoreFault("invalid key length".to_owned()).into())
             }
             StoredKey::Destroyed => Err(NoSubject::Destroyed),
         }

@@ -70,7 +70,12 @@ async fn check_in(
         (Some(code), None) => match door_codes::read(&state, code)? {
             Some(said) if said.opening == opening => said.reference,
             Some(_) => return Err(problems::of_refusal(&Refusal::UnknownBooking)),
-            None => return Err(Problem::invalid("code", "this is no ticket of ours, or it was changed")),
+            None => {
+                return Err(Problem::invalid(
+                    "code",
+                    "the code was not issued by this deployment, or was modified",
+                ));
+            }
         },
         (None, Some(reference)) => typed(reference.trim())?,
         _ => return Err(Problem::invalid("reference", "expected `reference`, or `code`")),

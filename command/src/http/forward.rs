@@ -119,7 +119,7 @@ impl Forwarder {
         };
         let Ok(_permit) = channel.permits.try_acquire() else { return Err(problems::overloaded()) };
         let Some(request) = kept.for_owner(address) else {
-            self.said.warn(address, "", "the owner's address in its takeover is no address");
+            self.said.warn(address, "", "the owner's takeover record has an invalid address");
             return Err(problems::owner_unreachable());
         };
         match tokio::time::timeout(self.timeout, exchange(&channel.client, request)).await {
@@ -129,11 +129,11 @@ impl Forwarder {
                 Err(problems::owner_unreachable())
             }
             Ok(Err(Lost::Underway(fault))) => {
-                self.said.warn(address, &fault, "a command that was passed on got no whole answer");
+                self.said.warn(address, &fault, "a forwarded command got an incomplete response");
                 Err(problems::outcome_unknown())
             }
             Err(_) => {
-                self.said.warn(address, "no answer in time", "a command that was passed on got no answer");
+                self.said.warn(address, "the request timed out", "a forwarded command got no response");
                 Err(problems::outcome_unknown())
             }
         }
@@ -147,8 +147,7 @@ impl Forwarder {
     /// Sends what this instance itself asks of the one at `address`, once.
     pub(super) async fn post(&self, address: &str, path: &'static str, body: Bytes) -> Result<Bytes, String> {
         let mut request = Request::new(Full::new(body));
-        *request.uri_mut() =
-            at(address, &Uri::from_static(path)).ok_or("the owner's address is no address")?;
+        *request.uri_mut() = at(address, &Uri::from_static(path)).ok_or("the owner's address is invalid")?;
         *request.method_mut() = Method::POST;
         *request.version_mut() = Version::HTTP_2;
         let json = HeaderValue::from_static("application/json");
@@ -157,7 +156,7 @@ impl Forwarder {
             .await
             .map_err(|(Lost::BeforeSending(fault) | Lost::Underway(fault))| fault)?;
         if response.status() != StatusCode::OK {
-            return Err(format!("answered with {}", response.status()));
+            return Err(format!("responded with {}", response.status()));
         }
         let body = response.into_body().collect().await.map_err(|fault| fault.to_string())?;
         Ok(body.to_bytes())
@@ -296,7 +295,7 @@ impl Forwarding {
             answer = self.forwarder.pass_on(partition, &address, kept) => answer,
             () = replaced => {
                 let said = &self.forwarder.said;
-                said.warn(&address, "the owner was replaced", "a command that was passed on got no answer");
+                said.warn(&address, "the owner was replaced", "a forwarded command got no response");
                 Err(problems::outcome_unknown())
             }
         }

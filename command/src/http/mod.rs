@@ -99,7 +99,7 @@ impl CommandState {
     ) -> Result<impl Future<Output = Result<Reply, Overloaded>> + Send + use<>, Problem> {
         let digest = command.digest(opening);
         let id = id.or_else(|| command.own_id(&digest));
-        let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is needed")) };
+        let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
         // Anyone may join with any ticket; every other command shows a secret.
         let joins = matches!(command, Command::Join { .. } | Command::JoinAs { .. });
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {

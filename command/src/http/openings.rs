@@ -127,7 +127,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for WithPlans<T> {
         let read = Json::<T, LARGE>::from_request(request, state).await;
         read.map(|Json(body)| Self(body)).map_err(|problem| match problem.kind() {
             "too-large" => problem.with("max_bytes", LARGE).detail(format!(
-                "at most {LARGE} bytes: leave out what usher does not read of a plan, or add plans one by one"
+                "at most {LARGE} bytes: omit the plan fields that usher ignores, or add plans one by one"
             )),
             _ => problem,
         })
@@ -326,7 +326,7 @@ async fn change_policy(
 /// Nobody could join where claims are asked for and none is taken.
 fn check_join(state: &CommandState, join: Join) -> Result<(), Problem> {
     if join == Join::Claim && !state.claims.are_taken() {
-        return Err(Problem::invalid("policy.join", "no issuer of claims is configured (`claims.issuers`)"));
+        return Err(Problem::invalid("policy.join", "no claim issuer is configured (`claims.issuers`)"));
     }
     Ok(())
 }

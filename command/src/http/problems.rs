@@ -158,27 +158,27 @@ pub(super) fn refund_due(refund: &Resource, as_of: AsOf) -> Problem {
 
 /// It is not known whether the command was done.
 pub(super) fn outcome_unknown() -> Problem {
-    Problem::unavailable("outcome-unknown", "it may or may not have been done: repeat it with the same id")
+    Problem::unavailable(
+        "outcome-unknown",
+        "the command may or may not have been applied: retry with the same id",
+    )
 }
 
 /// The partition moved to another instance while the command waited.
 pub(super) fn owner_changed() -> Problem {
-    Problem::unavailable(
-        "owner-changed",
-        "another instance answers for this opening now: repeat it with the same id",
-    )
+    Problem::unavailable("owner-changed", "another instance now owns this opening: retry with the same id")
 }
 
 /// The mailbox is full.
 pub(super) fn overloaded() -> Problem {
-    Problem::unavailable("overloaded", "too many commands wait for this opening")
+    Problem::unavailable("overloaded", "too many commands are queued for this opening")
 }
 
 /// The owner does not answer.
 pub(super) fn owner_unreachable() -> Problem {
     Problem::unavailable(
         "owner-unreachable",
-        "the instance that answers for this opening cannot be reached: repeat with the same id",
+        "the instance that owns this opening cannot be reached: retry with the same id",
     )
 }
 
@@ -195,7 +195,7 @@ pub(super) fn claim_refused(refused: ClaimRefused) -> Problem {
 pub(super) fn no_subject(missing: NoSubject) -> Problem {
     match missing {
         NoSubject::Destroyed => Problem::new(StatusCode::GONE, "subjects-destroyed", "Subject key destroyed")
-            .detail("what tells its visitors apart was destroyed; nobody joins with a claim any more"),
+            .detail("the opening's subject key was destroyed, so it no longer accepts entry claims"),
         NoSubject::Missing => claims_unavailable()
             .detail("the opening's subject key is missing; the operator must restore it from a backup"),
         NoSubject::Store(fault) => {

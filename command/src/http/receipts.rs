@@ -40,7 +40,7 @@ struct ReceiptAnswer {
 }
 
 pub(super) fn keys(state: &CommandState) -> Result<&ReceiptKeys, Problem> {
-    let none = || Problem::not_found("this usher gives no receipts: `receipt.keys` is not set");
+    let none = || Problem::not_found("receipts are disabled: `receipt.keys` is not set");
     state.receipts.as_deref().filter(|keys| !keys.ring().is_empty()).ok_or_else(none)
 }
 

@@ -113,7 +113,7 @@ impl Shared {
                     drop(reply.send(heard));
                 }
             }
-            Err(fault) => self.forwarder.warn(address, &fault, "heartbeats were not passed on"),
+            Err(fault) => self.forwarder.warn(address, &fault, "failed to forward heartbeats"),
         }
     }
 
@@ -121,12 +121,12 @@ impl Shared {
         let body = serde_json::to_vec(&heartbeats).map_err(|fault| fault.to_string())?;
         let posted = self.forwarder.post(address, heartbeats::PATH, Bytes::from(body));
         let answered = tokio::time::timeout(ANSWER_WITHIN, posted).await;
-        let body = answered.map_err(|_| "no answer in time".to_owned())??;
+        let body = answered.map_err(|_| "the request timed out".to_owned())??;
         let told: HeardTogether = serde_json::from_slice(&body).map_err(|fault| fault.to_string())?;
         if told.answers.len() == heartbeats.heartbeats.len() {
             Ok(told.answers)
         } else {
-            Err("answers to other heartbeats".to_owned())
+            Err("the response does not match the forwarded heartbeats".to_owned())
         }
     }
 }

@@ -177,7 +177,7 @@ impl<T> Partition<T> {
         // Before the fold: counting a handle waits for all that was written.
         let (key, of) = (Some(opening.clone()), opening.clone());
         if let Err(fault) = chained.fold(&fact, seq, chain) {
-            error!(%opening, %fault, event = fact.event.kind(), "a decision does not fit its own opening");
+            error!(%opening, %fault, event = fact.event.kind(), "cannot apply a decided event");
             self.over(self.now);
             return Err(NotSent::Fault);
         }
@@ -263,7 +263,7 @@ impl<T> Partition<T> {
                 }
             },
             other => {
-                error!(%opening, timer = request.command.name(), outcome = ?other, "a timer that was due changed nothing");
+                error!(%opening, timer = request.command.name(), outcome = ?other, "a due timer did nothing");
                 self.due.set(opening, None);
                 false
             }

@@ -70,7 +70,7 @@ pub enum Owner {
 
 /// The partition has as many commands waiting as it takes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("too many commands wait for this partition")]
+#[error("too many commands are queued for this partition")]
 pub struct Overloaded;
 
 /// Whom to answer; also one permit of the mailbox.

@@ -107,7 +107,7 @@ impl<T> Partition<T> {
         let skew =
             takeover.map_or(0, |takeover| start::clock_skew_ms(self.takeover_at, takeover.appended_at, now));
         if skew > start::MAX_CLOCK_SKEW_MS {
-            let fault = "this clock and the log's differ too much";
+            let fault = "clock skew between this instance and the log is too large";
             if self.hindered_by(Some(fault.to_owned())) {
                 error!(partition = self.id, skew_ms = skew, fault, "not serving");
             }

@@ -254,7 +254,8 @@ impl<T> Partition<T> {
             Err(fault) => {
                 let what_to_do = match fault {
                     Unfoldable::Misfit { .. } => {
-                        "the log holds what cannot be; to go on without it, name it in `writer.pass_over` of all instances"
+                        "the log contains an invalid record; to skip it, list it in `writer.pass_over` on \
+                         all instances"
                     }
                     _ => "this binary cannot follow the partition; upgrade it",
                 };
@@ -309,7 +310,7 @@ impl<T> Partition<T> {
                     self.confirm(epoch, confirmed);
                     let reason = match &report.outcome {
                         Ok(offset) => {
-                            format!("record {} landed at offset {offset}, not in its place", report.n)
+                            format!("record {} was written at unexpected offset {offset}", report.n)
                         }
                         Err(error) => error.to_string(),
                     };

@@ -16,7 +16,8 @@ pub(super) const MAX_CLOCK_SKEW_MS: i64 = 2_000;
 pub enum StartError {
     /// The log was made with another number of partitions.
     #[error(
-        "the log has {actual} partitions since its first record, but {configured} are configured; the number never changes"
+        "the log was created with {actual} partitions, but {configured} are configured; the number cannot \
+         be changed"
     )]
     PartitionCount {
         /// What the configuration says.
@@ -28,7 +29,7 @@ pub enum StartError {
     #[error(transparent)]
     Read(#[from] ReadError),
     /// The first record of a partition is no takeover.
-    #[error("the first record of partition {0} is no takeover: this is not a log of usher")]
+    #[error("the first record of partition {0} is not a takeover: this is not an usher log")]
     NotOurs(u32),
 }
 
@@ -53,7 +54,7 @@ pub async fn check_partition_count(log: &dyn Log, configured: u32) -> Result<(),
 
 /// A draw key that an opening's draw will need is not there, or is another.
 #[derive(Debug, thiserror::Error)]
-#[error("draw key `{key_id}` does not open the commitment of opening `{opening}`")]
+#[error("draw key `{key_id}` does not match the commitment of opening `{opening}`")]
 pub(super) struct WrongDrawKey {
     key_id: String,
     opening: String,

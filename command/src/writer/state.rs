@@ -84,7 +84,7 @@ pub enum Unfoldable {
     },
     /// It does not fit its opening. Nobody may go on without it but by an
     /// operator's word, who names it to all instances.
-    #[error("record at offset {offset} does not fit opening `{opening}`: {misfit}")]
+    #[error("record at offset {offset} cannot be applied to opening `{opening}`: {misfit}")]
     Misfit {
         /// Where it stands.
         offset: Offset,
@@ -94,7 +94,7 @@ pub enum Unfoldable {
         misfit: ApplyError,
     },
     /// Its opening is on the shelf and cannot be read back; the log has it still.
-    #[error("a closed opening cannot be read back from the disk: {0}")]
+    #[error("cannot reload a closed opening from disk: {0}")]
     Lost(#[from] usher_shelf::Fault),
 }
 

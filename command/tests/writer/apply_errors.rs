@@ -48,7 +48,7 @@ fn a_record_that_does_not_fit_stops_its_partition_until_an_operator_names_it() {
     bench.pass(60_000);
     assert_eq!(bench.in_flight(late), 0, "nobody knows which seats are free");
     assert!(
-        bench.fault(late).contains(&format!("record at offset {offset} does not fit")),
+        bench.fault(late).contains(&format!("record at offset {offset} cannot be applied")),
         "{}",
         bench.fault(late)
     );

@@ -120,7 +120,7 @@ fn draw_keys_that_do_not_open_a_commitment_do_not_take_over() {
         bench.want(other, true);
         bench.pass(20_000);
         assert_eq!(bench.in_flight(other), 0);
-        assert!(bench.fault(other).contains("does not open the commitment"), "{}", bench.fault(other));
+        assert!(bench.fault(other).contains("does not match the commitment"), "{}", bench.fault(other));
     }
     bench.read(1);
     bench.want(1, true);

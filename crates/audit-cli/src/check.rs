@@ -135,7 +135,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     };
     let openings = read.judge.openings().count();
     if let Some(opening) = options.opening.as_ref().filter(|_| openings == 0) {
-        return Err(Failure::Asked(format!("{} has nothing of an opening `{opening}`", read.place)));
+        return Err(Failure::Asked(format!("{} has no records of opening `{opening}`", read.place)));
     }
     let found = Findings {
         held: read.judge.referee.broken() == 0
@@ -173,7 +173,7 @@ async fn compared(
         if !opened.more(None, &mut |seen| reading::note(&mut history, seen)).await? {
             if Instant::now() > until {
                 return Err(Failure::Asked(format!(
-                    "{url} shows what is not in this log: is it the right one?"
+                    "{url} shows data that is not in this log: check that it is the right log"
                 )));
             }
             tokio::time::sleep(Duration::from_millis(50)).await;

@@ -44,7 +44,7 @@ const ANSWER_BYTES: usize = 64 * 1024;
 pub(super) enum Fault {
     #[error("{0}: {1}")]
     File(PathBuf, std::io::Error),
-    #[error("{0}, line {1}: this is no published head: {2}")]
+    #[error("{0}, line {1}: not a published head: {2}")]
     NoHead(PathBuf, usize, serde_json::Error),
     #[error("{0}: {1}")]
     Checkpoint(PathBuf, String),
@@ -110,17 +110,17 @@ impl Published {
     pub(super) fn verify(&self, file: &Path, keys: &str) -> Result<(), Fault> {
         let wrong = |why: &str| Fault::Checkpoint(file.to_owned(), why.to_owned());
         let text = fs::read(file).map_err(|error| Fault::File(file.to_owned(), error))?;
-        let note = Note::from_bytes(&text).map_err(|_| wrong("this is no checkpoint"))?;
+        let note = Note::from_bytes(&text).map_err(|_| wrong("not a checkpoint"))?;
         let mut known: Vec<Box<dyn Verifier>> = Vec::new();
         for key in keys.lines().filter(|line| !line.trim().is_empty()) {
             let verifier = StandardVerifier::new(key.trim());
-            known.push(Box::new(verifier.map_err(|_| wrong("a key beside it is none"))?));
+            known.push(Box::new(verifier.map_err(|_| wrong("a key published with it is invalid"))?));
         }
         let signed = note.verify(&VerifierList::new(known));
-        signed.map_err(|error| wrong(&format!("none of the keys beside it signed it: {error}")))?;
-        let told = Checkpoint::from_bytes(note.text()).map_err(|_| wrong("this is no checkpoint"))?;
+        signed.map_err(|error| wrong(&format!("none of the keys published with it signed it: {error}")))?;
+        let told = Checkpoint::from_bytes(note.text()).map_err(|_| wrong("not a checkpoint"))?;
         if told.size() > self.tree.leaves {
-            return Err(wrong("it is of more heads than are published"));
+            return Err(wrong("it covers more heads than are published"));
         }
         let root = tree_hash(told.size(), &self.tree).map_err(|error| wrong(&error.to_string()))?;
         if root == *told.hash() {
@@ -319,16 +319,16 @@ impl Witness {
                     self.knows = tree.leaves;
                     let signed = [&note.to_bytes()[..], said.as_bytes()].concat();
                     return Note::from_bytes(&signed)
-                        .map_err(|_| failed("its answer is no signature".to_owned()));
+                        .map_err(|_| failed("its response is not a signature".to_owned()));
                 }
                 // It says how many heads it knows.
                 StatusCode::CONFLICT => match said.trim().parse() {
                     Ok(knows) if knows <= tree.leaves && knows != self.knows => self.knows = knows,
-                    _ => return Err(failed(format!("it knows another log: {}", said.trim()))),
+                    _ => return Err(failed(format!("it has witnessed a different log: {}", said.trim()))),
                 },
                 _ => return Err(failed(format!("answered {status}: {}", said.trim()))),
             }
         }
-        Err(failed("it does not say what it knows".to_owned()))
+        Err(failed("it does not report a consistent tree size".to_owned()))
     }
 }

@@ -179,7 +179,7 @@ pub(super) async fn history(config: &Config, of: &OfOpening) -> Result<(History,
     let mut history = History::default();
     let read = read(config, &of.source, Some(&of.opening), |seen| note(&mut history, seen)).await?;
     if history.records == 0 {
-        return Err(Failure::Asked(format!("{} has nothing of an opening `{}`", read.place, of.opening)));
+        return Err(Failure::Asked(format!("{} has no records of opening `{}`", read.place, of.opening)));
     }
     Ok((history, read))
 }

@@ -43,7 +43,7 @@ fn text_of(file: &Path) -> Result<String, Failure> {
 
 fn json_of<T: DeserializeOwned>(file: &Path) -> Result<T, Failure> {
     serde_json::from_str(&text_of(file)?)
-        .map_err(|error| Failure::Asked(format!("{}: these are no published keys: {error}", file.display())))
+        .map_err(|error| Failure::Asked(format!("{}: not a valid key set: {error}", file.display())))
 }
 
 /// The keys of receipts: as configured, or the one that `serve` keeps beside its log.
@@ -70,9 +70,7 @@ async fn known_keys(config: &Config, source: &Source) -> Result<ReceiptKeys, Fai
     let ring = key_rings::receipt_ring(config, own).map_err(Failure::asked)?;
     ring.ring().retain(register.verifying(Signs::Receipts));
     if ring.ring().is_empty() {
-        return Err(Failure::asked(
-            "no keys of receipts are configured: give the published ones with --keys",
-        ));
+        return Err(Failure::asked("no receipt keys are configured: pass the published ones with --keys"));
     }
     Ok(ring)
 }

@@ -152,5 +152,5 @@ async fn get<T: DeserializeOwned>(fetcher: &Fetcher, url: &str) -> Result<T, Fai
     let body = fetcher.get(url, MOST_BYTES, WITHIN).await;
     let body = body.map_err(|error| Failure::Asked(format!("{url}: {error}")))?;
     serde_json::from_slice(&body)
-        .map_err(|error| Failure::Asked(format!("{url}: no answer of usher's: {error}")))
+        .map_err(|error| Failure::Asked(format!("{url}: not a valid usher response: {error}")))
 }

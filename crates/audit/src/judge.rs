@@ -22,12 +22,12 @@ const VOIDS: usize = 16;
 pub enum Fault {
     /// The log does not begin with its first record.
     #[error(
-        "partition {partition} begins with record {offset}: what was before it is missing, and without it \
-         nothing can be judged"
+        "partition {partition} begins with record {offset}: the audit needs the earlier records, which are \
+         missing"
     )]
     NoBeginning { partition: Partition, offset: Offset },
     /// There are offsets without records, where there are none.
-    #[error("records {from} to {to} of partition {partition} are missing: somebody took them out")]
+    #[error("records {from} to {to} of partition {partition} are missing: they were removed")]
     Missing { partition: Partition, from: Offset, to: Offset },
     /// A record that counts cannot be read.
     #[error("record {offset} of partition {partition}: {error}")]

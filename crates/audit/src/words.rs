@@ -85,7 +85,7 @@ impl Clock {
     /// By the name of a zone, as `Asia/Seoul`.
     pub fn new(zone: &str) -> Result<Self, String> {
         let found = TimeZone::get(zone);
-        found.map(|zone| Self { zone }).map_err(|_| format!("`{zone}` is no time zone: try `Asia/Seoul`"))
+        found.map(|zone| Self { zone }).map_err(|_| format!("`{zone}` is not a time zone: try `Asia/Seoul`"))
     }
 
     /// A time as people write it: RFC 3339, or without its zone or its date. Then it
@@ -97,8 +97,8 @@ impl Clock {
         let time = || text.parse::<jiff::civil::Time>().map(|time| self.zoned(near).date().to_datetime(time));
         let civil = text.parse::<jiff::civil::DateTime>().or_else(|_| time());
         let zoned = civil.and_then(|civil| civil.to_zoned(self.zone.clone()));
-        let zoned =
-            zoned.map_err(|_| format!("`{text}` is no time: try 2026-12-15T20:27:26+09:00, or 20:27:26"));
+        let zoned = zoned
+            .map_err(|_| format!("`{text}` is not a valid time: try 2026-12-15T20:27:26+09:00, or 20:27:26"));
         zoned.map(|at| Timestamp(at.timestamp().as_millisecond()))
     }
 

@@ -102,6 +102,6 @@ mod tests {
             assert_eq!(options, [("log.connection.close", "true"), ("socket.timeout.ms", "30000")]);
         }
         let refused = loaded(&[("USHER_KAFKA__OPTIONS", r#"{"acks" = 1}"#)]).unwrap_err();
-        assert!(refused.starts_with("kafka.options: `acks` cannot be chosen: "), "{refused}");
+        assert!(refused.starts_with("kafka.options: `acks` cannot be overridden: "), "{refused}");
     }
 }

@@ -29,7 +29,7 @@ fn line(fault: &figment::Error) -> String {
             let section = path.rsplit_once('.').map(|(section, _)| format!("{section}."));
             let (section, known) = (section.unwrap_or_default(), known.join(", "));
             let name = if may_be_secret(name) { "..." } else { name.as_str() };
-            format!("there is no setting `{section}{name}`{whence}; there are: {known}")
+            format!("there is no setting `{section}{name}`{whence}; valid settings: {known}")
         }
         Kind::InvalidType(found, wanted) | Kind::InvalidValue(found, wanted) => {
             format!("{path}: {} is needed, not {}{whence}", plain(wanted), kind_of(found))
@@ -39,7 +39,7 @@ fn line(fault: &figment::Error) -> String {
             format!("{path}: the number is out of range{whence}")
         }
         Kind::Unsupported(found) | Kind::UnsupportedKey(found, _) => {
-            format!("{path}: no setting is {}{whence}", kind_of(found))
+            format!("{path}: no setting accepts {}{whence}", kind_of(found))
         }
         Kind::Message(message) => {
             let message = without_lines_of_the_file(message);
@@ -61,7 +61,7 @@ fn plain(wanted: &str) -> &str {
         "a sequence" => "a list",
         "a string" | "path string" => "a text",
         "a boolean" => "true or false",
-        "u8" | "u16" | "u32" | "u64" | "usize" => "a whole number from 0 on",
+        "u8" | "u16" | "u32" | "u64" | "usize" => "a non-negative whole number",
         "i8" | "i16" | "i32" | "i64" | "isize" => "a whole number",
         wanted if wanted.starts_with("struct ") => "a table",
         wanted => wanted,
@@ -243,7 +243,7 @@ mod tests {
                 "log",
                 "partitions",
                 format!("\"{SECRET}\""),
-                "log.partitions: a whole number from 0 on is needed",
+                "log.partitions: a non-negative whole number is needed",
             ),
             ("trace", "format", format!("\"{SECRET}\""), "trace.format: one of text, json"),
             ("postgres", "url", format!("{{password = \"{SECRET}\"}}"), "postgres.url: a text is needed"),

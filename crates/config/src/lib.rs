@@ -53,7 +53,7 @@ pub enum ConfigError {
     )]
     Outlived(u32, u64),
     /// A setting that the role needs is empty.
-    #[error("`{0}` is needed for this role (environment: USHER_{1})")]
+    #[error("`{0}` is required for this role (environment: USHER_{1})")]
     Missing(&'static str, &'static str),
 }
 
@@ -251,7 +251,7 @@ fn distinct_issuers(issuers: &[usher_command::claims::IssuerConfig], (): &()) ->
             return Err(garde::Error::new("an issuer needs a name and a `jwks`"));
         }
         if issuers[..at].iter().any(|earlier| earlier.issuer == one.issuer) {
-            return Err(garde::Error::new(format!("the issuer `{}` is there twice", one.issuer)));
+            return Err(garde::Error::new(format!("duplicate issuer `{}`", one.issuer)));
         }
     }
     Ok(())

@@ -65,7 +65,7 @@ impl Pages {
         let picture = std::fs::read(&self.logo).map_err(|error| format!("{}: {error}", self.logo))?;
         if picture.len() > MAX_PICTURE_BYTES {
             return Err(format!(
-                "{} has {} bytes, at most {MAX_PICTURE_BYTES} are sent",
+                "{} has {} bytes, but the limit is {MAX_PICTURE_BYTES}",
                 self.logo,
                 picture.len()
             ));
@@ -99,7 +99,7 @@ fn template(url: &str, names: &[&str]) -> garde::Result {
     }
     if filled.contains(['{', '}']) {
         let known = names.iter().map(|name| format!("{{{name}}}")).collect::<Vec<_>>().join(", ");
-        return Err(garde::Error::new(format!("only {known} are filled in")));
+        return Err(garde::Error::new(format!("the only supported placeholders are {known}")));
     }
     let uri: Option<Uri> = filled.parse().ok().filter(|_| !filled.contains('#'));
     let is_site = uri.is_some_and(|uri| {
@@ -124,7 +124,7 @@ mod tests {
         };
         assert_eq!(said("logo.PNG", 3), Ok(Some(("image/png", vec![0; 3]))));
         assert!(said("logo.pdf", 3).unwrap_err().contains(".svg"));
-        assert!(said("logo.svg", MAX_PICTURE_BYTES + 1).unwrap_err().contains("at most"));
+        assert!(said("logo.svg", MAX_PICTURE_BYTES + 1).unwrap_err().contains("the limit is"));
         let missing = Pages { logo: "nowhere.png".to_owned(), ..Pages::default() };
         assert!(missing.logo().unwrap_err().contains("nowhere.png"));
         assert_eq!(Pages::default().logo(), Ok(None));

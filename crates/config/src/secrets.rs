@@ -86,7 +86,7 @@ impl Fetched {
 
 impl Provider for Fetched {
     fn metadata(&self) -> Metadata {
-        Metadata::named("what stands where the settings say")
+        Metadata::named("the referenced secret")
     }
 
     fn data(&self) -> Result<Map<Profile, Dict>, figment::Error> {

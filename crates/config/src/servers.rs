@@ -12,7 +12,7 @@ fn plain(name: &str, _: &()) -> garde::Result {
     if (1..=200).contains(&name.len()) && name.bytes().all(allowed) {
         return Ok(());
     }
-    Err(garde::Error::new("takes 1 to 200 of A-Z, a-z, 0-9, `.`, `_` and `-`"))
+    Err(garde::Error::new("must be 1 to 200 characters of A-Z, a-z, 0-9, `.`, `_` and `-`"))
 }
 
 #[derive(Debug, Deserialize, Validate)]
@@ -138,7 +138,7 @@ fn none_of_ours(options: &Options, (): &()) -> garde::Result {
     let refused =
         options.0.iter().find_map(|(name, _)| Some((name, usher_log::kafka::refused_option(name)?)));
     match refused {
-        Some((name, why)) => Err(garde::Error::new(format!("`{name}` cannot be chosen: {why}"))),
+        Some((name, why)) => Err(garde::Error::new(format!("`{name}` cannot be overridden: {why}"))),
         None => Ok(()),
     }
 }

@@ -30,7 +30,7 @@ fn the_environment_overrides_the_defaults() {
 fn an_unknown_key_is_an_error_that_names_it_and_those_there_are() {
     let error = load_with(&[("USHER_HTTP__LISTNE", "x")]).unwrap_err();
     assert!(error.starts_with("there is no setting `http.listne` in `USHER_` environment"), "{error}");
-    assert!(error.contains("there are: listen, advertise"), "{error}");
+    assert!(error.contains("valid settings: listen, advertise"), "{error}");
     let error = load_with(&[("USHER_HTPP__LISTEN", "x")]).unwrap_err();
     assert!(error.starts_with("there is no setting `htpp`"), "{error}");
 }

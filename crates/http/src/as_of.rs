@@ -65,7 +65,7 @@ impl fmt::Display for AsOf {
 
 /// A text that is no `as_of`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("expected an `as_of` of an earlier answer")]
+#[error("expected the `as_of` of an earlier response")]
 pub struct NotAnAsOf;
 
 impl FromStr for AsOf {

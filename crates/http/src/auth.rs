@@ -92,10 +92,10 @@ impl Key {
             && !prefixes.is_empty()
             && !prefixes.iter().any(|prefix| opening.as_str().starts_with(prefix.as_str()))
         {
-            return Err(Problem::forbidden("this key is for other openings"));
+            return Err(Problem::forbidden("this key is restricted to other openings"));
         }
         if !self.config.has(scope) {
-            return Err(Problem::forbidden("this key has not the scope for this"));
+            return Err(Problem::forbidden("this key lacks the required scope"));
         }
         Ok(())
     }
@@ -211,7 +211,7 @@ impl Keys {
         }
         match secret(credential) {
             Some(secret) => Ok(Caller::Visitor(Ticket::of_secret(&secret))),
-            None => Err(Problem::unauthorized("no such key, and no visitor's secret")),
+            None => Err(Problem::unauthorized("the token is neither a known API key nor a visitor's secret")),
         }
     }
 }
@@ -302,8 +302,8 @@ impl Caller {
     pub fn staff(&self) -> Result<&Key, Problem> {
         match self {
             Self::Operator(key) | Self::Staff(key) => Ok(key),
-            Self::Anonymous => Err(Problem::unauthorized("a key of staff is needed")),
-            Self::Visitor(_) | Self::Merchant(_) => Err(Problem::forbidden("a key of staff is needed")),
+            Self::Anonymous => Err(Problem::unauthorized("a staff key is required")),
+            Self::Visitor(_) | Self::Merchant(_) => Err(Problem::forbidden("a staff key is required")),
         }
     }
 
@@ -340,8 +340,8 @@ impl Caller {
                 key.allows(Scope::Write, Some(opening))?;
                 Ok(Actor::Merchant(Arc::clone(&key.name)))
             }
-            Self::Anonymous => Err(Problem::unauthorized("a merchant's key is needed")),
-            _ => Err(Problem::forbidden("a merchant's key is needed")),
+            Self::Anonymous => Err(Problem::unauthorized("a merchant key is required")),
+            _ => Err(Problem::forbidden("a merchant key is required")),
         }
     }
 
@@ -357,8 +357,8 @@ impl Caller {
     pub fn visitor(&self) -> Result<(Ticket, Actor), Problem> {
         match self {
             Self::Visitor(ticket) => Ok((*ticket, Actor::Visitor(*ticket))),
-            Self::Anonymous => Err(Problem::unauthorized("the visitor's secret is needed")),
-            _ => Err(Problem::forbidden("the visitor's secret is needed, not a key")),
+            Self::Anonymous => Err(Problem::unauthorized("the visitor's secret is required")),
+            _ => Err(Problem::forbidden("the visitor's secret is required, not an API key")),
         }
     }
 

@@ -138,7 +138,7 @@ impl<S: Send + Sync> FromRequestParts<S> for IdempotencyKey {
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
         let value = parts.headers.get("idempotency-key").ok_or_else(|| {
-            Problem::malformed("an `Idempotency-Key` header with a new UUID is needed")
+            Problem::malformed("an `Idempotency-Key` header with a new UUID is required")
                 .with("field", "Idempotency-Key")
         })?;
         // By the header's draft it is a string in quotes; most clients send it bare.

@@ -12,7 +12,7 @@ const ASK_AGAIN_AFTER: Duration = Duration::from_hours(2);
 
 /// It is no site.
 #[derive(Debug, thiserror::Error)]
-#[error("`{0}` is no origin like https://shop.example, nor `*`")]
+#[error("`{0}` is not a valid origin: expected one like https://shop.example, or `*`")]
 pub struct InvalidOrigin(String);
 
 /// The sites whose pages may send commands and read what is not public. No

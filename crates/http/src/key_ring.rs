@@ -34,7 +34,7 @@ pub enum KeyRingError {
     #[error("key `{0}`: expected 32 random bytes as 43 characters of base64url")]
     BadSecret(String),
     /// Two keys have the same id.
-    #[error("key `{0}` is there twice")]
+    #[error("duplicate key `{0}`")]
     Twice(String),
 }
 

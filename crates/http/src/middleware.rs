@@ -139,13 +139,13 @@ impl Asked {
 fn panicked(payload: &(dyn Any + Send)) -> Problem {
     let text = payload.downcast_ref::<&str>().map(|text| Cow::Borrowed(*text));
     let text = text.or_else(|| payload.downcast_ref::<String>().map(|text| Cow::Borrowed(text.as_str())));
-    let text = text.unwrap_or(Cow::Borrowed("something that is no text"));
+    let text = text.unwrap_or(Cow::Borrowed("non-string panic payload"));
     Problem::internal(format_args!("a handler panicked: {text}"))
 }
 
 /// The outcome is not known: what was asked may still happen.
 fn timed_out(after: Duration) -> Problem {
-    Problem::unavailable("timed-out", "no answer in time; ask again, and repeat a command with its id")
+    Problem::unavailable("timed-out", "the request timed out; retry, with the same id if it is a command")
         .with("timeout_s", after.as_secs())
 }
 

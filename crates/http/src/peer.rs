@@ -31,7 +31,7 @@ pub struct Proxies(Vec<IpNet>);
 
 /// A network is written in no way that is known.
 #[derive(Debug, thiserror::Error)]
-#[error("`{0}` is no network like 10.0.0.0/8 or fd00::/8, and no address")]
+#[error("`{0}` is not an IP address or a network like 10.0.0.0/8 or fd00::/8")]
 pub struct NoNetwork(String);
 
 impl Proxies {

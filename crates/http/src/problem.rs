@@ -17,7 +17,7 @@ pub const TYPE_PREFIX: &str = "urn:usher:problem:";
     "type": "urn:usher:problem:not-found",
     "title": "Resource not found",
     "status": 404,
-    "detail": "there is no such ticket, as of this answer",
+    "detail": "there is no such ticket, as of this response",
     "as_of": "3.1042"
 }))]
 pub struct Problem {

@@ -117,13 +117,13 @@ impl ReceiptKeys {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum NoReceipt {
     /// It is something else, or was cut off.
-    #[error("this is no receipt, or not all of it")]
+    #[error("the receipt is malformed or truncated")]
     Malformed,
     /// No key that was given is called so.
-    #[error("it was signed with the key `{0}`, which is not among the published ones that were given")]
+    #[error("it was signed with the key `{0}`, which is not among the given public keys")]
     UnknownKey(String),
     /// Its signature is not its key's.
-    #[error("it was changed after it was signed, or never was")]
+    #[error("invalid signature: it was modified or forged")]
     Signature,
 }
 

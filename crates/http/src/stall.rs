@@ -82,13 +82,13 @@ impl<S> Impatient<S> {
     /// Whose turn it is, as a fault of theirs, and how long it may take them.
     fn awaited(&self) -> (&'static str, u32) {
         if self.blocked {
-            ("the reader takes nothing", READER)
+            ("timed out writing to the client", READER)
         } else if self.asked.0.load(Ordering::Relaxed) {
-            ("there is no answer", ANSWER)
+            ("timed out waiting for the response", ANSWER)
         } else if self.answered {
-            ("there is no further request", NEXT_REQUEST)
+            ("timed out waiting for the next request", NEXT_REQUEST)
         } else {
-            ("there is no whole request", FIRST_REQUEST)
+            ("timed out waiting for a complete request", FIRST_REQUEST)
         }
     }
 
@@ -200,7 +200,10 @@ mod tests {
     async fn who_asks_for_nothing_is_given_up_soon_and_sooner_where_there_is_little_room() {
         for (hurried, after_s) in [(false, 30), (true, 2)] {
             let (mut connection, _theirs) = connection(hurried);
-            assert_eq!(given_up(&mut connection).await, (after_s, "there is no whole request".to_owned()));
+            assert_eq!(
+                given_up(&mut connection).await,
+                (after_s, "timed out waiting for a complete request".to_owned())
+            );
         }
     }
 
@@ -221,7 +224,10 @@ mod tests {
     async fn a_connection_is_kept_for_a_next_request_longer_than_proxies_keep_it() {
         let (mut connection, _theirs) = connection(false);
         connection.write_all(b"an answer").await.unwrap();
-        assert_eq!(given_up(&mut connection).await, (150, "there is no further request".to_owned()));
+        assert_eq!(
+            given_up(&mut connection).await,
+            (150, "timed out waiting for the next request".to_owned())
+        );
     }
 
     #[tokio::test(start_paused = true)]
@@ -231,7 +237,7 @@ mod tests {
         let longest = Duration::from_secs(600);
         assert!(tokio::time::timeout(longest, connection.read(&mut [0; 100])).await.is_err(), "it lasts");
         connection.write_all(b"an answer").await.unwrap();
-        assert_eq!(given_up(&mut connection).await.1, "there is no further request");
+        assert_eq!(given_up(&mut connection).await.1, "timed out waiting for the next request");
     }
 
     #[tokio::test(start_paused = true)]

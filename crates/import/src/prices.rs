@@ -110,7 +110,8 @@ impl Names {
             [one] => return Ok(one.clone()),
             [] => format!("the plan has no category and no seat `{name}`"),
             [one, other, ..] => format!(
-                "`{name}` can be {one} or {other}: spell it so, below the heading `category` or `seat`"
+                "`{name}` can be {one} or {other}: use the exact spelling, under the heading `category` or \
+                 `seat`"
             ),
         };
         Err(Fault::of_prices(Kind::Name, problem))
@@ -132,8 +133,8 @@ pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &Hints) -> Read {
             let (lines, mut faults) = best.unwrap_or_default();
             if faults.iter().any(|fault| fault.kind == Kind::Name) {
                 faults.push(unread(
-                    "this is no UTF-8, and was tried as Korean (CP949) and Western (Windows-1252): \
-                    if names look wrong, save it as \"CSV UTF-8\"",
+                    "this is not UTF-8, and was tried as Korean (CP949) and Western (Windows-1252): if \
+                     names look wrong, save it as \"CSV UTF-8\"",
                 ));
             }
             (lines, faults)

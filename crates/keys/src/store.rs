@@ -44,11 +44,11 @@ pub enum Unavailable {
     #[error("{FILE} in the data directory: {0}")]
     File(#[from] io::Error),
     #[cfg(feature = "servers")]
-    #[error("usher_staff.keys (`usher migrate` makes it): {0}")]
+    #[error("usher_staff.keys (`usher migrate` creates it): {0}")]
     Database(#[from] sqlx::Error),
-    #[error("the register of keys ({FILE}, or usher_staff.keys) is damaged: {0}")]
+    #[error("the key store ({FILE}, or usher_staff.keys) is damaged: {0}")]
     Damaged(#[from] serde_json::Error),
-    #[error("the register of keys gave no answer in time")]
+    #[error("the key store timed out")]
     Silent(#[from] tokio::time::error::Elapsed),
     #[error("every instance of `command` needs `postgres.url` for this")]
     Nowhere,
@@ -59,14 +59,14 @@ pub enum Unavailable {
 impl From<Unavailable> for Problem {
     fn from(error: Unavailable) -> Self {
         if matches!(error, Unavailable::Nowhere) {
-            return Self::new(StatusCode::CONFLICT, "keys-not-kept", "There is no place to keep keys")
+            return Self::new(StatusCode::CONFLICT, "keys-not-kept", "No key store is configured")
                 .detail(error.to_string());
         }
         if matches!(error, Unavailable::NotLogged) {
             return Self::unavailable("keys-unavailable", error.to_string());
         }
-        warn!(%error, "keys cannot be listed, made or withdrawn");
-        Self::unavailable("keys-unavailable", "the register of keys cannot be reached now")
+        warn!(%error, "keys cannot be listed, created or revoked");
+        Self::unavailable("keys-unavailable", "the key store cannot be reached now")
     }
 }
 

@@ -33,7 +33,7 @@ pub enum CopyError {
     #[error(transparent)]
     Read(#[from] ReadError),
     /// The copy cannot be written.
-    #[error("the copy cannot be written: {0}; the same command goes on where it ended")]
+    #[error("the copy cannot be written: {0}; run the same command again to resume")]
     Append(#[from] AppendError),
     /// There is something else where the copy is to go on.
     #[error(
@@ -59,7 +59,7 @@ pub enum CopyError {
         to: Offset,
     },
     /// The copy has fewer partitions.
-    #[error("the log has a partition {0}, and the copy has none: `log.partitions` differs")]
+    #[error("partition {0} exists in the log but not in the copy: `log.partitions` differs")]
     Partition(Partition),
 }
 

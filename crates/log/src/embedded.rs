@@ -63,8 +63,8 @@ impl EmbeddedLog {
         let log = Self::open_file(path, partitions, Some(&path.with_extension("index")))?;
         if let Some((partition, first)) = log.file.begins_late() {
             let error = format!(
-                "partition {partition} begins with record {first}: this is what followed a copy; \
-                 `usher log copy` puts both together"
+                "partition {partition} begins with record {first}: this is an incremental backup; restore \
+                 it on top of the full one with `usher log copy`"
             );
             return Err(OpenError::Storage { path: path.display().to_string(), error });
         }
@@ -135,7 +135,7 @@ impl EmbeddedLog {
     fn commit(&self, partition: Partition, records: Vec<Record>) -> Result<Offset, AppendError> {
         let mut pen = self.pen.lock().unwrap_or_else(PoisonError::into_inner);
         if self.failed.borrow().is_some() {
-            return Err(AppendError::Terminal("the log's storage failed before".to_owned()));
+            return Err(AppendError::Terminal("the log's storage failed earlier".to_owned()));
         }
         self.file.append(&mut pen, partition, records).map_err(|fault| {
             self.failed.send_replace(Some(fault.to_string()));

@@ -163,7 +163,7 @@ impl KafkaConfig {
 
 /// Why a client of Kafka could not be made: the configuration is wrong.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("no Kafka client can be made of this configuration: {0}")]
+#[error("invalid Kafka client configuration: {0}")]
 pub struct ConfigFault(String);
 
 /// The log in Kafka. Producers and other clients are made when first needed.
@@ -245,7 +245,7 @@ impl Log for KafkaLog {
         let (low, high) = self.watermarks.of(partition).await.map_err(ReadError::Retryable)?;
         self.contact.reached();
         whole(partition, low)?;
-        u64::try_from(high).map_err(|_| ReadError::Retryable("no end is known".to_owned()))
+        u64::try_from(high).map_err(|_| ReadError::Retryable("the end offset is unknown".to_owned()))
     }
 }
 
@@ -256,8 +256,8 @@ fn whole(partition: Partition, first: i64) -> Result<(), ReadError> {
         return Ok(());
     }
     Err(ReadError::Terminal(format!(
-        "the first {first} records of partition {partition} are gone: restore the topic from a backup \
-         by `usher log copy`, or begin a new log in another (`kafka.topic`)"
+        "the first {first} records of partition {partition} are gone: restore the topic from a backup with \
+         `usher log copy`, or start a new log in another topic (`kafka.topic`)"
     )))
 }
 

@@ -58,7 +58,7 @@ pub enum AppendError {
     #[error("not sent: {0}")]
     Retryable(String),
     /// It cannot land, now or later: too large, or no permission.
-    #[error("refused for good: {0}")]
+    #[error("permanently rejected: {0}")]
     Terminal(String),
     /// It may or may not land, now or later.
     #[error("unknown outcome: {0}")]

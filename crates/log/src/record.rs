@@ -132,10 +132,10 @@ pub struct StoredRecord {
 #[derive(Debug, thiserror::Error)]
 pub enum DecodeError {
     /// The value is not what an event of its type and version looks like.
-    #[error("the value is no event: {0}")]
+    #[error("the value is not a valid event: {0}")]
     Value(#[from] serde_json::Error),
     /// A newer usher wrote this event. It counts, so nobody may pass over it.
-    #[error("a newer usher wrote this record, {kind} of version {version}: use that usher here too")]
+    #[error("a newer usher wrote this record, {kind} of version {version}: upgrade this instance")]
     NewerEvent {
         /// Its type.
         kind: String,
@@ -146,13 +146,13 @@ pub enum DecodeError {
     #[error("header `{0}` is missing or malformed")]
     Header(&'static str),
     /// A newer usher wrote this. It counts, so nobody may pass over it.
-    #[error("a newer usher wrote this record, in format {0}: use that usher here too")]
+    #[error("a newer usher wrote this record, in format {0}: upgrade this instance")]
     Newer(u8),
     /// The key is no opening id.
-    #[error("the key is no opening id")]
+    #[error("the key is not an opening id")]
     Key,
     /// An event of an opening without a key, or a writer's with one.
-    #[error("{0} has a key where it should not, or none where it should")]
+    #[error("{0} has an unexpected or missing record key")]
     Misplaced(&'static str),
 }
 

@@ -33,7 +33,7 @@ impl Opening {
         subject: Option<Hash>,
     ) -> Result<Decision, Refusal> {
         if ticket == Ticket::HOUSE {
-            return Err(Refusal::invalid("ticket", "this is the hash of no secret"));
+            return Err(Refusal::invalid("ticket", "this ticket is reserved"));
         }
         if self.queue.get(&ticket).is_some() {
             return Ok(Decision::Repeated);

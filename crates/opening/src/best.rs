@@ -27,12 +27,13 @@ impl Opening {
         let unknown = || Refusal::UnknownShowing { showing: showing.clone() };
         let at = self.find_showing(showing).ok_or_else(unknown)?;
         let (shown, hall) = (&self.showings[at], self.hall_of(at).ok_or_else(unknown)?);
-        let category = match &best.category {
-            None => None,
-            Some(name) => Some(hall.floor.category(name).ok_or_else(|| {
-                Refusal::invalid("best.category", format!("no category is called `{name}`"))
-            })?),
-        };
+        let category =
+            match &best.category {
+                None => None,
+                Some(name) => Some(hall.floor.category(name).ok_or_else(|| {
+                    Refusal::invalid("best.category", format!("unknown category `{name}`"))
+                })?),
+            };
         self.check_sold(now, &ticket, at)?;
         let (rules, vacancy) = (self.place_rules(now, ticket, shown), &*shown.vacancy);
         let free = FreeSeats { floor: &hall.floor, rules, vacancy, wheelchair: best.wheelchair };

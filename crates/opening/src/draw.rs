@@ -182,7 +182,7 @@ impl Opening {
     fn takes(&self, beacon: &BeaconValue) -> Result<bool, Refusal> {
         let named = self.draw.beacon.as_ref().ok_or(Refusal::NoBeacon)?;
         if (&named.source, named.round) != (&beacon.source, beacon.round) {
-            let problem = format!("the draw takes round {} and no other", named.round);
+            let problem = format!("the draw requires round {}", named.round);
             return Err(Refusal::invalid("round", problem));
         }
         match self.state {

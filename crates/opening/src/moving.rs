@@ -25,7 +25,7 @@ impl Opening {
         let found = self.standing_booking(booking)?;
         block.map_or(Ok(()), |reason| check_text("block", reason))?;
         if seats.len() != found.seats.len() {
-            let problem = format!("expected as many as are booked, which is {}", found.seats.len());
+            let problem = format!("expected as many seats as are booked: {}", found.seats.len());
             return Err(Refusal::invalid("seats", problem));
         }
         let showing = self.showings[found.showing as usize].showing.showing.clone();
@@ -38,13 +38,13 @@ impl Opening {
         if let Some(seat) = seats.iter().find(|seat| found.given_up.contains(seat)) {
             return Err(Refusal::invalid(
                 "seats",
-                format!("`{seat}` was cancelled from this booking; book it anew"),
+                format!("`{seat}` was cancelled from this booking; make a new booking for it"),
             ));
         }
         self.check_places(now, Ticket::HOUSE, at, &found.seats, &wanted, false)?;
         let hall = self.hall_of(at).ok_or(Refusal::UnknownPlan)?;
         if prices(hall, &left) != prices(hall, &taken) {
-            let problem = "they have other prices than were paid; cancel the booking and book them anew";
+            let problem = "their prices differ from those paid; cancel the booking and make a new one";
             return Err(Refusal::invalid("seats", problem));
         }
         let moved = BookingMoved {

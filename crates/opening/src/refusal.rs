@@ -48,13 +48,13 @@ pub struct KeptSeat {
 pub enum Refusal {
     #[error("there is no such opening")]
     UnknownOpening,
-    #[error("the opening was over long ago; what it came to can still be asked")]
+    #[error("the opening is archived and read-only")]
     Archived { over_at: Timestamp },
     #[error("there is no such plan")]
     UnknownPlan,
     #[error("there is no such showing")]
     UnknownShowing { showing: ShowingId },
-    #[error("the showing is not sold any more")]
+    #[error("the showing is no longer on sale")]
     SaleOver { showing: ShowingId, until: Timestamp },
     #[error("the showing has no such seats")]
     UnknownSeats { showing: ShowingId, seats: Vec<SeatId> },
@@ -68,7 +68,7 @@ pub enum Refusal {
     UnknownRefund,
     #[error("the booking was cancelled")]
     BookingCancelled,
-    #[error("the booking's guests came in before, at `{}`", .first.door)]
+    #[error("the booking was already checked in at `{}`", .first.door)]
     AlreadyIn { reference: String, first: CheckIn },
     #[error("the booking is for the showing `{showing}`")]
     OtherShowing { showing: ShowingId },
@@ -78,29 +78,29 @@ pub enum Refusal {
     HallInUse { showing: ShowingId, seat: SeatId },
     #[error("`{field}`: {problem}")]
     Invalid { field: String, problem: String },
-    #[error("the same id came with other content before")]
+    #[error("this id was already used with different content")]
     IdReused,
-    #[error("the id is another visitor's")]
+    #[error("the id belongs to another visitor")]
     IdInUse,
     #[error("the opening is {state}", state = .state.as_str())]
     WrongState { state: OpeningState },
-    #[error("the lobby is closed: the time of opening cannot change any more")]
+    #[error("the lobby is closed: the opening time can no longer be changed")]
     LobbyClosed,
-    #[error("the opening's draw takes no beacon")]
+    #[error("the opening's draw does not use a beacon")]
     NoBeacon,
-    #[error("this opening asks for an entry claim")]
+    #[error("this opening requires an entry claim")]
     ClaimNeeded,
     #[error("the person is in the seat window with another ticket")]
     InsideElsewhere,
     #[error("the person had their turn in this opening")]
     AlreadyServed { state: TicketState },
-    #[error("the person has had as many tickets of this opening as anyone gets")]
+    #[error("the person has reached this opening's limit of queue tickets")]
     TooManyTickets { max_tickets: u32 },
-    #[error("the opening has as many tickets as it takes")]
+    #[error("the opening has reached its limit of queue tickets")]
     Full { max_tickets: u32 },
     #[error("it is not this visitor's turn")]
     NotYourTurn { state: TicketState, number: Option<u32>, position: Option<u32>, serving_number: u32 },
-    #[error("the ticket's place is used up")]
+    #[error("the queue ticket is no longer active")]
     Gone { state: TicketState },
     #[error("the visitor is not in the seat window")]
     NotInside { state: TicketState },
@@ -110,21 +110,21 @@ pub enum Refusal {
     SeatsTaken { showing: ShowingId, conflicts: Vec<SeatConflict>, alternative: Alternative },
     #[error("{}", .rule.says())]
     PlaceRule { showing: ShowingId, rule: PlaceRule, seats: Vec<KeptSeat>, alternative: Alternative },
-    #[error("no free seats are as they were asked for")]
+    #[error("no free seats match the request")]
     NoSuchChoice { showing: ShowingId, count: u32, free: u32, would_do: Option<Relax> },
-    #[error("more seats than one visitor may have")]
+    #[error("the request exceeds the seat limit per visitor")]
     TooManySeats { max_seats: u32, held: u32, booked: u32 },
-    #[error("the visit lasts only as long as its holds, and begins no other")]
+    #[error("the deadline for new holds has passed; existing holds remain valid")]
     TooLateToHold { until: Timestamp },
-    #[error("one visit chooses seats no more often")]
+    #[error("the limit of seat selections per visit is reached")]
     TooManyChoices { max_choices: u32 },
     #[error("the hold's seats are being paid for")]
     PaymentUnderWay { hold: HoldId },
-    #[error("the hold is over")]
+    #[error("the hold has ended")]
     HoldOver { hold: HoldId, expired_at: Option<Timestamp> },
     #[error("the hold is booked; cancel the booking instead")]
     HoldBooked { hold: HoldId },
-    #[error("the visitor's holds were extended as often as they may be")]
+    #[error("the visitor's limit of hold extensions is reached")]
     NoMoreExtensions { max_extensions: u32 },
     #[error("payments of this opening are confirmed by the merchant")]
     MerchantConfirms,
@@ -135,9 +135,9 @@ pub enum Refusal {
          `max.message.bytes`); nothing was changed. Send less at once, e.g. smaller plans, one by one"
     )]
     TooLarge { max_bytes: usize },
-    #[error("an instance of an older usher runs, which could not read this; ask again when all are replaced")]
+    #[error("an older usher instance is running and could not read this event; retry when all are upgraded")]
     OlderInstances,
-    #[error("the seed does not open the draw's commitment")]
+    #[error("the seed does not match the draw's commitment")]
     WrongSeed,
     #[error("the timer is not due")]
     NotDue,

@@ -28,7 +28,7 @@ impl Opening {
     ) -> Result<Decision, Refusal> {
         let (old, new) = self.hall_of(at).zip(self.halls.get(&showing.plan)).ok_or(Refusal::UnknownPlan)?;
         if showing.cancelled {
-            return Err(Refusal::invalid("plan", "a showing that is called off needs no other hall"));
+            return Err(Refusal::invalid("plan", "the hall of a cancelled showing cannot be changed"));
         }
         let seats: usize = self.showings.iter().map(|shown| shown.states.len()).sum();
         check_showings("plan", self.showings.len(), seats - old.seats.len() + new.seats.len())?;

@@ -69,7 +69,7 @@ impl Opening {
                 ));
             }
             if asked.showings[..i].iter().any(|earlier| earlier.showing == showing.showing) {
-                let problem = format!("showing `{}` is there twice", showing.showing);
+                let problem = format!("duplicate showing `{}`", showing.showing);
                 return Err(Refusal::invalid(format!("showings[{i}].showing"), problem));
             }
         }
@@ -126,10 +126,10 @@ impl Opening {
         check_times(now, event.opens_at, event.drains_at, event.closes_at)?;
         if let Some(round_at) = self.draw.beacon.as_ref().map(|beacon| beacon.round_at) {
             if round_at <= event.opens_at {
-                return Err(Refusal::invalid("opens_at", "the beacon's round comes out after it opens"));
+                return Err(Refusal::invalid("opens_at", "must be before the beacon round is published"));
             }
             if self.draw.seed.is_none() && round_at >= event.closes_at {
-                return Err(Refusal::invalid("closes_at", "the beacon's round comes out before it closes"));
+                return Err(Refusal::invalid("closes_at", "must be after the beacon round is published"));
             }
         }
         Ok(Decision::Accepted(event.into()))
@@ -296,7 +296,7 @@ impl Opening {
 
 pub(super) fn check_text(field: &str, text: &str) -> Result<(), Refusal> {
     if text.trim().is_empty() {
-        return Err(Refusal::invalid(field, "expected a text"));
+        return Err(Refusal::invalid(field, "expected a string"));
     }
     if text.chars().count() > MAX_TEXT {
         return Err(Refusal::invalid(field, format!("longer than {MAX_TEXT} characters")));
@@ -314,7 +314,7 @@ pub(super) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> 
             |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric());
         let is_tag = matches!(language.len(), 2 | 3) && language.bytes().all(|b| b.is_ascii_lowercase());
         if !is_tag || tag.len() > 35 || !parts.all(is_part) {
-            let problem = format!("`{tag}` is no language; one is called `ko`, another `zh-Hant`");
+            let problem = format!("`{tag}` is not a language tag like `ko` or `zh-Hant`");
             return Err(Refusal::invalid(field, problem));
         }
         check_text(&format!("{field}.{tag}"), title)?;
@@ -326,7 +326,7 @@ pub(super) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> 
 pub(super) fn check_time_zone(field: &str, showing: &Showing) -> Result<(), Refusal> {
     let Some(name) = &showing.time_zone else { return Ok(()) };
     let known = TimeZone::get(name).is_ok_and(|zone| zone.iana_name().is_some());
-    let unknown = || Refusal::invalid(field, format!("`{name}` is no time zone; one is called `Asia/Seoul`"));
+    let unknown = || Refusal::invalid(field, format!("`{name}` is not a time zone like `Asia/Seoul`"));
     if known { Ok(()) } else { Err(unknown()) }
 }
 
@@ -337,13 +337,13 @@ fn check_times(
     closes_at: Timestamp,
 ) -> Result<(), Refusal> {
     if closes_at <= opens_at {
-        return Err(Refusal::invalid("closes_at", "it closes before it opens"));
+        return Err(Refusal::invalid("closes_at", "must be after `opens_at`"));
     }
     if closes_at <= now {
         return Err(Refusal::invalid("closes_at", "this time has passed"));
     }
     if drains_at.is_some_and(|drains_at| drains_at <= opens_at || drains_at > closes_at) {
-        return Err(Refusal::invalid("drains_at", "it drains after it opens and not after it closes"));
+        return Err(Refusal::invalid("drains_at", "must be after `opens_at` and not after `closes_at`"));
     }
     Ok(())
 }
@@ -355,16 +355,16 @@ fn check_beacon(beacon: &Beacon, opens_at: Timestamp, closes_at: Timestamp) -> R
         return Err(Refusal::invalid("beacon.source", format!("expected `{}`", quicknet::SOURCE)));
     }
     let Some(round_at) = quicknet::time_of(beacon.round) else {
-        return Err(Refusal::invalid("beacon.round", "this round never comes out"));
+        return Err(Refusal::invalid("beacon.round", "this round will never be published"));
     };
     if beacon.round_at != round_at {
-        return Err(Refusal::invalid("beacon.round_at", format!("this round comes out at {round_at}")));
+        return Err(Refusal::invalid("beacon.round_at", format!("this round is published at {round_at}")));
     }
     if round_at <= opens_at {
-        return Err(Refusal::invalid("beacon.round_at", "the round comes out after the opening opens"));
+        return Err(Refusal::invalid("beacon.round_at", "the round must be published after `opens_at`"));
     }
     if round_at >= closes_at {
-        return Err(Refusal::invalid("beacon.round_at", "the round comes out before the opening closes"));
+        return Err(Refusal::invalid("beacon.round_at", "the round must be published before `closes_at`"));
     }
     Ok(())
 }
@@ -386,7 +386,8 @@ pub(super) fn check_showings(field: &str, showings: usize, seats: usize) -> Resu
 fn check_most(field: &str, asked: usize, what: &str, most: usize) -> Result<(), Refusal> {
     let problem = || {
         format!(
-            "the opening would have {asked} {what}, and may have {most}; what is more goes into another opening"
+            "the opening would have {asked} {what}, but the limit is {most}; put the rest into another \
+             opening"
         )
     };
     if asked > most { Err(Refusal::invalid(field, problem())) } else { Ok(()) }

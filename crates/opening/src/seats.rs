@@ -147,7 +147,7 @@ impl Opening {
                 Some(index) if found.contains(&index) => {
                     return Err(Refusal::invalid(
                         format!("seats[{i}]"),
-                        format!("seat `{seat}` is asked for twice"),
+                        format!("seat `{seat}` is requested twice"),
                     ));
                 }
                 Some(index) => found.push(index),

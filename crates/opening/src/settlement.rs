@@ -71,7 +71,7 @@ impl Opening {
         if self.policy.booking_names_seats && paid_for && seats.is_none() {
             return Err(Refusal::invalid(
                 "seats",
-                "this opening books only the seats that are named as paid for",
+                "this opening requires the list of seats that were paid for",
             ));
         }
         let settled = self.settle(now, found, seats);
@@ -137,7 +137,7 @@ impl Opening {
             Ok(false) => Ok(()),
             Ok(true) => self.check_limit(&hold.ticket, hold.seats.len(), None),
             Err(RefundReason::AlreadyBooked) => Err(Refusal::HoldBooked { hold: id }),
-            Err(RefundReason::OtherSeats) => Err(Refusal::invalid("seats", "the hold has others")),
+            Err(RefundReason::OtherSeats) => Err(Refusal::invalid("seats", "the hold has different seats")),
             Err(RefundReason::TooManySeats) => Err(self.too_many_seats(&hold.ticket, Some(id))),
             Err(RefundReason::HoldReleased | RefundReason::TooLate | RefundReason::SeatsTaken) => {
                 Err(Refusal::HoldOver { hold: id, expired_at: Some(hold.expires_at) })

@@ -123,8 +123,7 @@ impl Opening {
         let seats = those(&self.states_of(showing, seats)?, SeatState::Blocked);
         if after != *before {
             if after.released.len() + seats.len() > MAX_MEMBERS {
-                let problem =
-                    format!("more than {MAX_MEMBERS} of the house's seats go on sale by another plan");
+                let problem = format!("to release more than {MAX_MEMBERS} house seats, change the plan");
                 return Err(Refusal::invalid("free", problem));
             }
             return Ok(Decision::Accepted(

@@ -14,19 +14,19 @@ pub use self::sdk::Aws;
 #[derive(Debug, thiserror::Error)]
 pub enum AwsError {
     /// This build was made without.
-    #[error("this build has nothing of AWS: shipped builds have it, and those with `--features aws`")]
+    #[error("this build has no AWS support: use a shipped build, or build with `--features aws`")]
     NotBuilt,
     /// Secrets Manager says no, or nothing.
     #[error("AWS Secrets Manager: {0}")]
     Secrets(String),
     /// It holds bytes that are no text.
-    #[error("AWS Secrets Manager: the secret is no text")]
+    #[error("AWS Secrets Manager: the secret is not a string")]
     NoText,
     /// Nobody says which region.
     #[error("the region of the brokers is not known: set `kafka.region` or AWS_REGION")]
     NoRegion,
     /// There is no account to sign with.
-    #[error("no token for Amazon's Kafka can be signed: {0}")]
+    #[error("cannot sign an Amazon MSK token: {0}")]
     Token(String),
 }
 

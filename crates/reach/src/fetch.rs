@@ -16,7 +16,7 @@ use crate::trust;
 #[derive(Debug, thiserror::Error)]
 pub enum FetchError {
     /// There is nothing that could be asked.
-    #[error("`{0}` is no address")]
+    #[error("`{0}` is not a valid URL")]
     Address(String),
     /// Nobody answers there, or not in TLS.
     #[error("no connection: {}", causes(.0))]
@@ -25,10 +25,10 @@ pub enum FetchError {
     #[error("answered {0}")]
     Status(StatusCode),
     /// What came is not all, or too much.
-    #[error("the answer broke off or is too long: {0}")]
+    #[error("the response is truncated or too long: {0}")]
     Body(Box<dyn std::error::Error + Send + Sync>),
     /// Nothing came.
-    #[error("no answer within {0:?}")]
+    #[error("no response within {0:?}")]
     Late(Duration),
 }
 

@@ -35,16 +35,16 @@ pub struct Token {
 #[derive(Debug, thiserror::Error)]
 pub enum TokenError {
     /// The endpoint is no address.
-    #[error("`{0}` is no address")]
+    #[error("`{0}` is not a valid URL")]
     Address(String),
     /// The provider cannot be asked.
-    #[error("the token endpoint cannot be asked: {0}")]
+    #[error("the token request failed: {0}")]
     Fetch(#[from] FetchError),
     /// The provider does not know the client, or gives it nothing.
     #[error("the identity provider refuses the client: {0}")]
     Refused(String),
     /// It gives something else.
-    #[error("the token endpoint answered no token")]
+    #[error("the token endpoint returned no token")]
     NoToken,
 }
 

@@ -68,7 +68,7 @@ pub fn read_pem(place: &str) -> io::Result<String> {
     if text.contains(PEM_BEGINS) {
         return Ok(text);
     }
-    Err(io::Error::new(io::ErrorKind::InvalidData, "not in PEM, which begins with -----BEGIN"))
+    Err(io::Error::new(io::ErrorKind::InvalidData, "not in PEM format, which begins with -----BEGIN"))
 }
 
 #[cfg(test)]

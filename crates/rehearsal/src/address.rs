@@ -15,14 +15,14 @@ impl Address {
     pub(super) fn parse(text: &str) -> Result<Self, String> {
         let wrong = |why: &str| Err(format!("`{text}`: {why}"));
         let Ok(uri) = text.trim_end_matches('/').parse::<Uri>() else {
-            return wrong("is no address like http://127.0.0.1:8080");
+            return wrong("is not a URL like http://127.0.0.1:8080");
         };
         match uri.scheme_str() {
             Some("http") => {}
             Some("https") => {
-                return wrong("a rehearsal speaks plain HTTP; name what is behind the TLS proxy");
+                return wrong("a rehearsal uses plain HTTP; give the address behind the TLS proxy");
             }
-            _ => return wrong("is no address like http://127.0.0.1:8080"),
+            _ => return wrong("is not a URL like http://127.0.0.1:8080"),
         }
         let plain = matches!(uri.path(), "" | "/") && uri.query().is_none();
         let authority = uri.authority().filter(|authority| plain && !authority.as_str().contains('@'));
@@ -30,7 +30,7 @@ impl Address {
             return wrong("expected host and port only, and keys in the settings");
         };
         let Ok(host_header) = HeaderValue::from_str(authority.as_str()) else {
-            return wrong("the host is no host");
+            return wrong("invalid host");
         };
         let host = authority.host().trim_start_matches('[').trim_end_matches(']').to_owned();
         Ok(Self { host, port: authority.port_u16().unwrap_or(80), host_header })

@@ -45,7 +45,7 @@ impl Draft {
         let mut seats = 0;
         for Showing { showing, plan } in &showings {
             let hall =
-                plans.get(plan).ok_or_else(|| format!("the plan of showing `{showing}` is not there"))?;
+                plans.get(plan).ok_or_else(|| format!("the plan of showing `{showing}` is missing"))?;
             seats += hall.seats().count();
         }
         if seats == 0 {

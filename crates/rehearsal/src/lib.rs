@@ -124,7 +124,7 @@ impl House {
         }
         let set = |key: &SecretString| Some(key.clone()).filter(|key| !key.expose_secret().is_empty());
         let Some(operator) = set(&config.auth.operator_key) else {
-            return Err("an operator's key is needed to schedule the opening: set USHER_AUTH__OPERATOR_KEY"
+            return Err("an operator key is required to schedule the opening: set USHER_AUTH__OPERATOR_KEY"
                 .to_owned());
         };
         Ok(Self { host: None, commands, queries, operator, merchant: set(&config.auth.merchant_key) })

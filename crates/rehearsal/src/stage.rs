@@ -137,13 +137,13 @@ impl Stage {
                 Ok(Outcome::Told { status: 200..=299, said }) => return Ok(said),
                 Ok(Outcome::Told { status, said }) => {
                     let body = said.body.as_deref().map(String::from_utf8_lossy).unwrap_or_default();
-                    return Err(format!("the operator was told {status}: {body}"));
+                    return Err(format!("an operator request failed with {status}: {body}"));
                 }
                 Ok(Outcome::Later { problem, .. }) => problem.into(),
                 Ok(Outcome::Lost(lost)) | Err(lost) => Lost::name(lost).to_owned(),
             };
             if begun.elapsed() > PATIENCE {
-                return Err(format!("the operator got no definite answer: {failed}"));
+                return Err(format!("an operator request has an unknown outcome: {failed}"));
             }
             tokio::time::sleep(Duration::from_millis(200)).await;
         }

@@ -77,7 +77,7 @@ fn identity(
     match (certificate, key.expose_secret()) {
         ("", "") => Ok(None),
         ("", _) | (_, "") => Err(RoleError::Setting(format!(
-            "{section}.certificate_file and {section}.key_file are needed together"
+            "{section}.certificate_file and {section}.key_file must be set together"
         ))),
         (certificate, key) => {
             Ok(Some((read("certificate_file", certificate)?, read("key_file", key)?.into())))

@@ -5,7 +5,7 @@ use std::os::unix::fs::{MetadataExt, fchown};
 use std::path::Path;
 
 /// What is said of text in an encoding that has no mark.
-pub const NO_UTF_8: &str = "this is no UTF-8: save it with that encoding";
+pub const NO_UTF_8: &str = "this is not UTF-8: save it with that encoding";
 
 /// Reads a file of text, in UTF-8 or as Windows saves it: with a mark in front,
 /// in UTF-16 too.
@@ -19,12 +19,12 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, &'static str> {
     let wide = |unit: fn([u8; 2]) -> u16, bytes: &[u8]| {
         let (units, rest) = bytes.as_chunks::<2>();
         let text = String::from_utf16(&units.iter().map(|bytes| unit(*bytes)).collect::<Vec<_>>());
-        text.ok().filter(|_| rest.is_empty()).ok_or("this begins as UTF-16, and is not: save it as UTF-8")
+        text.ok().filter(|_| rest.is_empty()).ok_or("this is invalid UTF-16: save it as UTF-8")
     };
     match &bytes[..] {
         [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => Err("this is UTF-32: save it as UTF-8"),
         [b'P', b'K', 3, 4, ..] | [0xd0, 0xcf, 0x11, 0xe0, ..] => {
-            Err("this is a workbook or an archive, and no text: save a table as CSV")
+            Err("this is a workbook or an archive, not text: save the table as CSV")
         }
         [0xff, 0xfe, rest @ ..] => wide(u16::from_le_bytes, rest),
         [0xfe, 0xff, rest @ ..] => wide(u16::from_be_bytes, rest),
@@ -71,7 +71,7 @@ mod tests {
         for bytes in saved {
             assert_eq!(decode(bytes), Ok(text.to_owned()));
         }
-        assert!(decode(b"\xba\xcf".to_vec()).unwrap_err().contains("no UTF-8"));
+        assert!(decode(b"\xba\xcf".to_vec()).unwrap_err().contains("not UTF-8"));
         assert!(decode(b"\xff\xfe\x00".to_vec()).unwrap_err().contains("UTF-16"));
     }
 }

@@ -94,7 +94,7 @@ impl Plan {
         match self.seating.seats().count() {
             0 => Some(PlanError::new("zones", "the plan has no seat")),
             count if count > MAX_SEATS => {
-                let problem = format!("the plan has {count} seats, and may have {MAX_SEATS}");
+                let problem = format!("the plan has {count} seats, but the limit is {MAX_SEATS}");
                 Some(PlanError::new("zones", problem))
             }
             count => self.size_fault(MAX_BYTES + count * MAX_BYTES_OF_SEAT),
@@ -104,14 +104,15 @@ impl Plan {
     fn size_fault(&self, most: usize) -> Option<PlanError> {
         let mut length = Length(0);
         let written = serde_json::to_writer(&mut length, self);
-        let problem = || format!("the plan has {} bytes, and with its seats may have {most}", length.0);
+        let problem =
+            || format!("the plan has {} bytes, but the limit for its number of seats is {most}", length.0);
         (written.is_err() || length.0 > most).then(|| PlanError::new(".", problem()))
     }
 
     fn category_faults<'a>(&'a self, known: &mut HashSet<&'a str>) -> impl Iterator<Item = PlanError> {
         self.seating.categories.iter().enumerate().filter_map(|(i, category)| {
             let path = format!("categories[{i}].name");
-            let twice = || PlanError::new(path, format!("category `{}` is there twice", category.name));
+            let twice = || PlanError::new(path, format!("duplicate category `{}`", category.name));
             (!known.insert(category.name.as_str())).then(twice)
         })
     }
@@ -123,12 +124,12 @@ impl Plan {
     ) -> impl Iterator<Item = PlanError> {
         self.seating.seats_with_path().flat_map(|(path, seat)| {
             let twice = (!known.insert(seat.seat_guid.as_str())).then(|| {
-                let problem = format!("seat `{}` is there twice", seat.seat_guid);
+                let problem = format!("duplicate seat `{}`", seat.seat_guid);
                 PlanError::new(format!("{path}.seat_guid"), problem)
             });
             let is_known = seat.category.is_empty() || categories.contains(seat.category.as_str());
             let stray = (!is_known).then(|| {
-                let problem = format!("no category is called `{}`", seat.category);
+                let problem = format!("unknown category `{}`", seat.category);
                 PlanError::new(format!("{path}.category"), problem)
             });
             twice.into_iter().chain(stray)
@@ -188,7 +189,7 @@ impl io::Write for Length {
 impl Money {
     fn fault(&self) -> Option<String> {
         let known = self.currency.len() == 3 && self.currency.bytes().all(|b| b.is_ascii_uppercase());
-        (!known).then(|| format!("`{}` is no ISO 4217 currency", self.currency))
+        (!known).then(|| format!("`{}` is not an ISO 4217 currency", self.currency))
     }
 }
 
@@ -238,7 +239,7 @@ mod tests {
         let seats = serde_json::json!([{"seat_guid": "G7"}, {"seat_guid": "G7"}]);
         let error = plan(hall(seats)).check().unwrap_err();
         assert_eq!(error.path, "zones[0].rows[0].seats[1].seat_guid");
-        assert_eq!(error.problem, "seat `G7` is there twice");
+        assert_eq!(error.problem, "duplicate seat `G7`");
     }
 
     #[test]
@@ -246,7 +247,7 @@ mod tests {
         let seats = |count| (0..count).map(|i| serde_json::json!({"seat_guid": i.to_string()})).collect();
         assert_eq!(plan(hall(seats(MAX_SEATS))).check(), Ok(()));
         let error = plan(hall(seats(MAX_SEATS + 1))).check().unwrap_err();
-        assert_eq!(error.to_string(), "zones: the plan has 100001 seats, and may have 100000");
+        assert_eq!(error.to_string(), "zones: the plan has 100001 seats, but the limit is 100000");
         // Only the seats' own share of the bytes grows with them.
         let mut wordy = plan(hall(seats(2)));
         wordy.seating.name = "x".repeat(MAX_BYTES + MAX_BYTES_OF_SEAT);
@@ -254,7 +255,7 @@ mod tests {
         wordy.seating.name = "x".repeat(MAX_BYTES + 2 * MAX_BYTES_OF_SEAT);
         let error = wordy.check().unwrap_err();
         assert_eq!(error.path, ".");
-        assert!(error.problem.ends_with("bytes, and with its seats may have 264144"), "{error}");
+        assert!(error.problem.ends_with("bytes, but the limit for its number of seats is 264144"), "{error}");
     }
 
     #[test]

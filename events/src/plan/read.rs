@@ -149,11 +149,11 @@ mod tests {
         assert_eq!(
             faults(&plan),
             [
-                "seating.zones[0].rows[0].seats[0].category: no category is called `Gold`",
-                "seating.zones[0].rows[0].seats[1].seat_guid: seat `A1` is there twice",
+                "seating.zones[0].rows[0].seats[0].category: unknown category `Gold`",
+                "seating.zones[0].rows[0].seats[1].seat_guid: duplicate seat `A1`",
                 "details.kinds: no seat `Z9`",
                 "details.category_prices: no category `Silver`",
-                "details.category_prices.Prime.currency: `won` is no ISO 4217 currency",
+                "details.category_prices.Prime.currency: `won` is not an ISO 4217 currency",
             ]
         );
     }

@@ -10,10 +10,16 @@ const MADE_HERE: &str = "Made by usher migrate: reads the views of the schema an
 #[derive(Debug, thiserror::Error)]
 pub enum AnalystError {
     /// Not a name for a role: choose another.
-    #[error("`{0}` is no name for a role: small letters, digits and `_`, at most 63, and a letter first")]
+    #[error(
+        "`{0}` is not a valid role name: use at most 63 lower-case letters, digits and `_`, starting with \
+         a letter"
+    )]
     Name(String),
     /// Somebody else's role has the name: choose another.
-    #[error("the role `{0}` is there already, and not made by `usher migrate`: it is left as it is")]
+    #[error(
+        "the role `{0}` already exists and was not created by `usher migrate`; it was not changed: choose \
+         another name"
+    )]
     Taken(String),
     /// The database refused, or is away.
     #[error("Postgres: {0}")]

@@ -30,7 +30,7 @@ impl LoggedHistory {
     async fn record(&self, partition: Partition, offset: Offset) -> Result<StoredRecord, ReadError> {
         let records = self.log.read(partition, offset).next().await?;
         let found = records.into_iter().find(|stored| stored.offset == offset);
-        found.ok_or_else(|| ReadError::Terminal(format!("record {offset} is not there")))
+        found.ok_or_else(|| ReadError::Terminal(format!("record {offset} is missing")))
     }
 }
 

@@ -323,6 +323,6 @@ impl<P: Part> PartitionState<P> {
     /// have been.
     fn whole(&self) -> Result<(), ViewError> {
         let is_whole = self.checkpoint.position >= self.stood;
-        if is_whole { Ok(()) } else { Err(unreadable::<P>("it is being made anew from the log")) }
+        if is_whole { Ok(()) } else { Err(unreadable::<P>("it is being rebuilt from the log")) }
     }
 }

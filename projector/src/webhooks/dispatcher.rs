@@ -214,7 +214,7 @@ impl Dispatcher {
             }
             let sent = tokio::time::timeout(self.policy.timeout, self.send(&message)).await;
             let sent = sent.unwrap_or_else(|_| {
-                Err(Fault::away(format_args!("no answer within {:?}", self.policy.timeout)))
+                Err(Fault::away(format_args!("no response within {:?}", self.policy.timeout)))
             });
             let Err(fault) = sent else {
                 self.is_there();
@@ -299,8 +299,8 @@ impl Dispatcher {
         metrics::gauge!("usher_webhooks_gone", "receiver" => self.receiver().name.clone()).set(1.0);
         if !self.is_gone.swap(true, Ordering::Relaxed) {
             let what_to_do = match self.policy.stop_when_gone {
-                true => "it is sent nothing more until usher starts again: take it out, or give it a new url",
-                false => "what it refuses becomes dead letters: take it out, or give it a new url",
+                true => "delivery is suspended until usher restarts: remove the receiver, or change its url",
+                false => "rejected webhooks are dead-lettered: remove the receiver, or change its url",
             };
             error!(
                 target: LOG_TARGET, receiver = line.receiver, what_to_do,

@@ -55,7 +55,7 @@ impl LineState {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum OutboxError {
     /// Another courier has the line now: leave it alone.
-    #[error("another courier has the line")]
+    #[error("another dispatcher is delivering to this receiver")]
     Lost,
     /// It cannot be reached now: try again.
     #[error("the outbox cannot be reached: {0}")]
@@ -68,7 +68,7 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(35);
 
 /// Waits for an outbox, but not for ever.
 pub async fn in_time<T>(asked: impl Future<Output = Result<T, OutboxError>>) -> Result<T, OutboxError> {
-    let silent = |_| Err(OutboxError::Unavailable(format!("no answer within {ANSWER_WITHIN:?}")));
+    let silent = |_| Err(OutboxError::Unavailable(format!("no response within {ANSWER_WITHIN:?}")));
     tokio::time::timeout(ANSWER_WITHIN, asked).await.unwrap_or_else(silent)
 }
 

@@ -46,10 +46,10 @@ pub struct ReceiverConfig {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ReceiverFault {
     /// A name is needed to know what waits for whom.
-    #[error("a receiver's name takes 1 to 64 of A-Z, a-z, 0-9, `.`, `_` and `-`, not `{0}`")]
+    #[error("a receiver's name must be 1 to 64 characters of A-Z, a-z, 0-9, `.`, `_` and `-`, not `{0}`")]
     Name(String),
     /// Two have one name.
-    #[error("the receiver `{0}` is there twice")]
+    #[error("duplicate receiver `{0}`")]
     Twice(String),
     /// It is no address, or bytes would leave the machine in clear.
     #[error("the receiver `{0}` needs a url with https (or http to 127.0.0.1, [::1] or localhost)")]

@@ -98,7 +98,7 @@ async fn a_stop_and_what_is_done_about_it(
     assert_eq!(wrong, Err(StoreError::Refused));
     skip(&*log, &*again, PARTITION, OFFSET, "ann", "ticket 17").await.unwrap();
     caught_up(&log, &[Arc::clone(&again)]).await;
-    until("going on", async || projections.stopped().is_empty()).await;
+    until("resumed", async || projections.stopped().is_empty()).await;
     projections.stop().await;
     let acts: Vec<_> =
         again.acts(PARTITION).await.unwrap().into_iter().map(|act| (act.what, act.by)).collect();
@@ -202,7 +202,7 @@ async fn an_event_of_a_newer_build_stops_this_process_and_no_newer_one_beside_it
     let projections = start(&log, vec![Arc::clone(&store)], &letters);
     until("the stop", async || !projections.stopped().is_empty()).await;
     let told = projections.stopped().join("; ");
-    assert!(told.contains("SeatsPainted of version 9: use that usher here too"), "{told}");
+    assert!(told.contains("SeatsPainted of version 9: upgrade this instance"), "{told}");
     assert_eq!(store.position(PARTITION).await.unwrap(), OFFSET, "it stands exactly before the record");
     assert_eq!(store.stopped(PARTITION).await.unwrap(), None, "a newer one would heed that");
     assert!(letters.0.lock().unwrap().is_empty());

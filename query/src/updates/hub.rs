@@ -60,7 +60,7 @@ impl Hub {
     /// A permit for one more connection.
     pub(super) fn permit(&self) -> Result<Permit, Problem> {
         let permit = Arc::clone(&self.permits).try_acquire_owned().map_err(|_| {
-            Problem::unavailable("too-many-listeners", "no more connections are taken here; poll meanwhile")
+            Problem::unavailable("too-many-listeners", "too many subscribers; poll instead")
                 .retry_after(std::time::Duration::from_secs(10))
         })?;
         metrics::gauge!("usher_updates_connections").increment(1.0);

@@ -107,8 +107,8 @@ async fn staff_and_the_shop_see_who_sits_where_by_pages_and_nobody_else_does() {
 async fn a_reference_that_was_misheard_is_said_to_be_wrong() {
     let world = World::after(holds(visitor('a').1)).await;
     for (written, why) in [
-        ("4K9-MQA6", "a wrong letter"),
-        ("K49-MQA4", "exchanged"),
+        ("4K9-MQA6", "a wrong character"),
+        ("K49-MQA4", "swapped"),
         ("4K9-MQA0", "a reference like"),
         ("G7", "a reference like"),
     ] {

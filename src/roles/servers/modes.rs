@@ -14,9 +14,9 @@ use usher_runtime::RoleError;
 /// How often the servers are asked.
 const ASK_EVERY: Duration = Duration::from_secs(10);
 
-const POOLER: &str = "Postgres is behind a pooler that gives each transaction another session, where one client runs \
-                      another's statements: have it pool sessions (PgBouncer: `pool_mode = session`, and a restart), \
-                      or connect to Postgres itself";
+const POOLER: &str = "Postgres is behind a pooler in transaction mode, where one client could execute \
+     another's statements: use session pooling (PgBouncer: `pool_mode = session`, and a restart), or \
+     connect to Postgres directly";
 
 /// Says, from now on, when Redis runs in a mode that harms views. The process
 /// stays ready: what can be served still is.
@@ -57,15 +57,15 @@ pub(crate) async fn refuse_shared_sessions(database: &Database) -> Result<(), Ro
 
 fn eviction(policy: &str) -> String {
     format!(
-        "Redis deletes keys when its memory is full (maxmemory-policy is {policy}), and queue views with them: \
+        "Redis evicts keys, including queue views, when its memory is full (maxmemory-policy is {policy}): \
          `CONFIG SET maxmemory-policy noeviction`"
     )
 }
 
 fn sharded(shards: u32) -> String {
     format!(
-        "Redis is a cluster of {shards} shards, and refuses keys that another of them has: set redis.url to a server \
-         that has all keys, a primary with or without replicas"
+        "Redis is a cluster of {shards} shards, which is not supported: set redis.url to a server that has \
+         all keys, a primary with or without replicas"
     )
 }
 

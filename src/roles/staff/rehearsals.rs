@@ -104,7 +104,7 @@ async fn rehearse(
         let draft = Draft::parse(body.opening.get()).map_err(|why| Problem::invalid("opening", why))?;
         if draft.seats > MOST_SEATS {
             let why =
-                format!("more than {MOST_SEATS} seats are for `usher rehearse --draft`, on another machine");
+                format!("for more than {MOST_SEATS} seats, run `usher rehearse --draft` on another machine");
             return Err(Problem::invalid("opening", why));
         }
         Play::start(&data, body.opening.get(), visitors, seconds).map_err(|error| {

@@ -120,6 +120,6 @@ async fn a_witness_signs_each_checkpoint_that_goes_on_from_the_last() {
     let other = tempfile::tempdir().unwrap();
     let mut false_one = publisher(other.path(), &key, Some(url)).unwrap();
     let refused = false_one.publish([head("a", 1)].into_iter()).await.unwrap_err().to_string();
-    assert!(refused.contains("it knows another log"), "{refused}");
+    assert!(refused.contains("it has witnessed a different log"), "{refused}");
     verified(other.path()).unwrap();
 }

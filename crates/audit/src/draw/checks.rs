@@ -98,7 +98,7 @@ fn tickets(cohort: &[u8]) -> Result<Vec<Bytes32>, String> {
     let (tickets, rest) = cohort.as_chunks::<32>();
     match rest {
         [] => Ok(tickets.iter().map(|ticket| Bytes32(*ticket)).collect()),
-        _ => Err(format!("{} bytes are no list of tickets of 32 each", cohort.len())),
+        _ => Err(format!("{} bytes are not a list of 32-byte tickets", cohort.len())),
     }
 }
 
@@ -160,6 +160,6 @@ fn included(
         return Err(format!("{name}: the ticket is not at index {index}"));
     }
     let reached = root_of_path(ticket, *index, leaves.len(), path);
-    let reached = reached.ok_or(format!("{name}: this is no audit path of index {index}"))?;
+    let reached = reached.ok_or(format!("{name}: invalid audit path for index {index}"))?;
     same(root, reached).map_err(|fault| format!("{name}: {fault}"))
 }

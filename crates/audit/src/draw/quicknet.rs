@@ -17,22 +17,22 @@ const DOMAIN: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 /// Whether the beacon that was named is one whose time is true.
 pub(super) fn is_named_truly(beacon: &Beacon) -> Result<(), String> {
     if beacon.source != "drand-quicknet" {
-        return Err(format!("`{}` is no source that can be verified here", beacon.source));
+        return Err(format!("unsupported beacon source `{}`", beacon.source));
     }
     let time: jiff::Timestamp =
-        beacon.round_at.parse().map_err(|_| format!("`{}` is no time", beacon.round_at))?;
+        beacon.round_at.parse().map_err(|_| format!("`{}` is not a valid time", beacon.round_at))?;
     let since_genesis = i64::try_from(beacon.round).ok().and_then(|round| (round - 1).checked_mul(PERIOD_S));
     let comes_out = since_genesis.filter(|since| *since >= 0).and_then(|since| GENESIS_S.checked_add(since));
     match comes_out {
         Some(second) if time == jiff::Timestamp::from_second(second).unwrap_or_default() => Ok(()),
-        _ => Err(format!("round {} does not come out at {}", beacon.round, beacon.round_at)),
+        _ => Err(format!("round {} is not published at {}", beacon.round, beacon.round_at)),
     }
 }
 
 /// The randomness of the beacon's round, if its signature is the round's.
 pub(super) fn verified(beacon: &Beacon) -> Result<Bytes32, String> {
-    let text = beacon.signature.as_deref().ok_or("its round is not there")?;
-    let signature: [u8; 48] = bytes(text).ok_or("its signature is not of 96 lower-case digits")?;
+    let text = beacon.signature.as_deref().ok_or("its round is missing")?;
+    let signature: [u8; 48] = bytes(text).ok_or("its signature is not 96 lower-case hexadecimal digits")?;
     let key: [u8; 96] = bytes(PUBLIC_KEY).ok_or("the public key is unreadable")?;
     let key = PublicKey::key_validate(&key).map_err(|error| format!("the public key: {error:?}"))?;
     let point = Signature::sig_validate(&signature, true);

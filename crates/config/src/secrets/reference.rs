@@ -78,7 +78,7 @@ impl Reference {
             None | Some(Value::String(..)) => Ok(part.into()),
             // A list, as JSON or as it stands in the environment.
             Some(_) => match serde_json::from_str::<serde_json::Value>(part) {
-                Ok(json) => Value::serialize(json).map_err(|_| "it is no value for a setting".to_owned()),
+                Ok(json) => Value::serialize(json).map_err(|_| "it is not a valid setting value".to_owned()),
                 Err(_) => {
                     let Ok(value) = part.parse();
                     Ok(value)
@@ -92,7 +92,7 @@ impl Reference {
 fn part(json: &str, key: &str) -> Result<String, String> {
     // What is wrong with it is not told: that would tell of the secret.
     let object: serde_json::Map<String, serde_json::Value> = serde_json::from_str(json)
-        .map_err(|_| format!("`{key}` is asked for, but there is no JSON object"))?;
+        .map_err(|_| format!("`{key}` is requested, but the secret is not a JSON object"))?;
     match object.get(key) {
         Some(serde_json::Value::String(text)) => Ok(text.clone()),
         Some(value) => Ok(value.to_string()),
@@ -207,8 +207,7 @@ mod tests {
         let json = r#"{"username": "usher", "password": "p@ss \"word\"", "port": 5432}"#;
         let found = read(setting, json).unwrap().unwrap();
         assert_eq!(found.find_ref("postgres.password").and_then(Value::as_str), Some("p@ss \"word\""));
-        for (text, why) in
-            [("{\"s3cret\": 1}", "there is no `password`"), ("s3cret", "there is no JSON object")]
+        for (text, why) in [("{\"s3cret\": 1}", "there is no `password`"), ("s3cret", "is not a JSON object")]
         {
             let fault = read(setting, text).unwrap_err();
             assert!(fault.starts_with("postgres.password: ") && fault.contains(why), "{fault}");

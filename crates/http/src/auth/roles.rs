@@ -83,12 +83,12 @@ impl Right {
     /// What is said to whoever has it not.
     pub(super) fn needs(self) -> &'static str {
         match self {
-            Self::See => "an operator's key is needed, or the box office's or a reader's",
-            Self::Guests => "a key of staff or of the merchant is needed",
-            Self::Sell => "an operator's key is needed, or the box office's",
-            Self::CheckIn => "an operator's key is needed, or a door's",
-            Self::Manage => "an operator's key is needed",
-            Self::Keys => "an operator's key without prefixes and scopes is needed",
+            Self::See => "an operator, box-office or reader key is required",
+            Self::Guests => "a staff or merchant key is required",
+            Self::Sell => "an operator or box-office key is required",
+            Self::CheckIn => "an operator or door key is required",
+            Self::Manage => "an operator key is required",
+            Self::Keys => "an operator key without prefixes or scopes is required",
         }
     }
 }

@@ -180,7 +180,7 @@ impl From<jsonwebtoken::errors::Error> for PassRefused {
 impl From<PassRefused> for Problem {
     fn from(refused: PassRefused) -> Self {
         Problem::new(StatusCode::UNAUTHORIZED, "pass-refused", "Pass rejected")
-            .detail("a visitor who is inside gets a fresh pass by `PUT .../entry`")
+            .detail("a visitor in the seat window can get a new pass with `PUT .../entry`")
             .with("reason", refused.to_string())
     }
 }

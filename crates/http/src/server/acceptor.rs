@@ -19,7 +19,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 /// When who was sent away may come again.
 const COME_AGAIN: Duration = Duration::from_secs(10);
 
-const FULL: &str = "the limit of open files is reached; raise it (`ulimit -Hn`, or LimitNOFILE in systemd)";
+const FULL: &str = "the open file limit is reached; raise it (`ulimit -Hn`, or LimitNOFILE in systemd)";
 
 /// Takes connections as long as there is room for them.
 #[derive(Debug)]
@@ -76,7 +76,7 @@ impl Listener for Acceptor {
                 }
                 Err(error) if has_gone(&error) => {}
                 Err(error) => {
-                    self.crowd.has_come(&format!("the system gives none: {error}"));
+                    self.crowd.has_come(&format!("accept failed: {error}"));
                     tokio::time::sleep(PAUSE).await;
                 }
             }
@@ -97,8 +97,7 @@ fn has_gone(error: &io::Error) -> bool {
 /// What is said where there is no room.
 pub(super) fn too_many_connections() -> Problem {
     metrics::counter!("usher_connections_refused_total").increment(1);
-    Problem::unavailable("too-many-connections", "no more connections are taken here; come again")
-        .retry_after(COME_AGAIN)
+    Problem::unavailable("too-many-connections", "too many connections; retry later").retry_after(COME_AGAIN)
 }
 
 /// Answers without having heard what is wanted, and ends the connection.

@@ -97,8 +97,7 @@ impl Crowd {
         warn!(target: LOG_TARGET, why, "connection limit reached; accepting only health checks and commands");
         // Whoever is connected goes on, and so do commands: a process that was
         // not ready would lose them, and its crowd would fill the next one.
-        self.readiness
-            .set_in_part(PART, format!("no more are taken, but for health checks and commands: {why}"));
+        self.readiness.set_in_part(PART, format!("accepting only health checks and commands: {why}"));
     }
 
     /// When to look whether it is over; never, if there is none.

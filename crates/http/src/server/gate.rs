@@ -21,7 +21,7 @@ struct State {
 impl Gate {
     /// One that is open from the start, or not.
     pub fn new(is_open: bool) -> Self {
-        let why = RwLock::new(("starting", "the log is being read; come again"));
+        let why = RwLock::new(("starting", "the log is being replayed; retry later"));
         Self(Arc::new(State { is_open: AtomicBool::new(is_open), why }))
     }
 

@@ -28,7 +28,7 @@ pub(crate) struct Reading {
 fn no_amount(text: &str) -> Fault {
     Fault::of_prices(
         Kind::Amount,
-        format!("`{text}` is no amount: expected one like 50 or 19.50, and 0 for free"),
+        format!("`{text}` is not an amount: expected one like 50 or 19.50, and 0 for free"),
     )
 }
 
@@ -67,7 +67,7 @@ pub(super) fn currency(said: &[&str], usual: Option<&str>) -> Result<String, Fau
     fitting.retain(|code| said.iter().all(|sign| codes(sign).contains(code)));
     let problem = match (&fitting[..], &said[..]) {
         ([one], _) => return Ok(one.clone()),
-        ([], [one]) => format!("`{one}` is no currency: expected a code like EUR"),
+        ([], [one]) => format!("`{one}` is not a currency: expected a code like EUR"),
         ([], [_, ..]) => format!("`{}` are not the same currency", said.join("` and `")),
         _ => "the currency is not known: name it by its code, in the table or as `currency`".to_owned(),
     };
@@ -92,17 +92,16 @@ pub(super) fn read(number: &str, currency: &str, said: Option<Decimal>) -> Resul
         let mut meant: Vec<String> = readings.iter().map(|one| one.price.to_string()).collect();
         meant.resize(2, "have too many decimals".to_owned());
         let meant = meant.join(" or ");
-        let problem = format!(
-            "`{number}` can be {meant}: leave out the mark of thousands, or say which `decimal` it has"
-        );
+        let problem =
+            format!("`{number}` can be {meant}: remove the thousands separator, or specify `decimal`");
         return Err(Fault { readings, ..Fault::of_prices(Kind::Ambiguous, problem) });
     }
     readings.pop().map(|reading| reading.price).ok_or_else(|| {
-        let mark = said
-            .map_or("", |said| if said == Decimal::Comma { " behind a comma" } else { " behind a point" });
+        let mark =
+            said.map_or("", |said| if said == Decimal::Comma { " after a comma" } else { " after a point" });
         Fault::of_prices(
             Kind::Amount,
-            format!("`{number}` is no amount of {currency}, with {digits} decimals{mark}"),
+            format!("`{number}` is not an amount of {currency}, with {digits} decimals{mark}"),
         )
     })
 }

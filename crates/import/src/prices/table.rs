@@ -139,8 +139,10 @@ impl Table {
         }
         for row in &above {
             if let Some(unit) = row.filled().flat_map(words).find(|word| is_among(word, OTHER_UNITS)) {
-                return Err(fault(format!("amounts in `{unit}` are not read: write 50 for 50 euros or won"))
-                    .at(row.line));
+                return Err(fault(format!(
+                    "amounts in `{unit}` are not supported: write 50 for 50 euros or won"
+                ))
+                .at(row.line));
             }
         }
         let mut table = Self { separator, columns: Vec::new(), currency: String::new(), rows };
@@ -153,7 +155,7 @@ impl Table {
     fn heed(&mut self, head: &Row) -> Result<(), Fault> {
         let columns: Vec<Column> = head.cells.iter().map(|cell| heading(cell).0).collect();
         if columns.iter().filter(|column| **column == Column::Amount).count() > 1 {
-            return Err(fault("there are several columns of amounts: leave one").at(head.line));
+            return Err(fault("there are several columns of amounts: keep only one").at(head.line));
         }
         self.currency = head.filled().find_map(|cell| heading(cell).1).unwrap_or_default();
         if columns.iter().any(|column| matches!(column, Column::Category | Column::Seat | Column::Name)) {

@@ -120,7 +120,7 @@ impl LogFile {
             return if begun.len() <= BLOCK && begun.iter().all(|byte| *byte == 0) {
                 Ok(0)
             } else {
-                Err(fault("this is no log of usher, or of another version"))
+                Err(fault("not an usher log, or an unsupported version"))
             };
         }
         let found = index.and_then(|path| Index::read(path, &mut window, self.partitions.len()));
@@ -149,8 +149,8 @@ impl LogFile {
                 Ok(position)
             }
             Some(later) => Err(fault(&format!(
-                "damaged at byte {position}: byte {later} was written later; `usher log copy --up-to-tear` takes \
-                 what is before it"
+                "damaged at byte {position}: byte {later} was written later; `usher log copy --up-to-tear` \
+                 recovers the records before the damage"
             ))),
         }
     }

@@ -101,7 +101,7 @@ pub(super) fn write<'a>(
     let (size, check) = (length(frame.len() - HEAD)?, check(&frame[CHECKED..]));
     frame[4..8].copy_from_slice(&size);
     frame[8..CHECKED].copy_from_slice(&check);
-    Head::read(frame).ok_or_else(|| io::Error::other("a frame is cut short"))
+    Head::read(frame).ok_or_else(|| io::Error::other("a frame is truncated"))
 }
 
 fn length(of: usize) -> io::Result<[u8; 4]> {

@@ -32,7 +32,7 @@ pub enum FramesError {
     #[error(transparent)]
     Io(#[from] io::Error),
     /// It is something else, or of another version.
-    #[error("this is no log of usher, or of another version")]
+    #[error("not an usher log, or an unsupported version")]
     Foreign,
     /// What stands at `at` is damaged, and was written before what stands at
     /// `later`: a copy that was made while the log went on has such places.

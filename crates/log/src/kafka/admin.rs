@@ -36,13 +36,13 @@ const LIMIT_APPLIED_WITHIN: Duration = Duration::from_secs(10);
 #[derive(Debug, thiserror::Error)]
 pub enum AdminFault {
     /// The brokers could not be asked.
-    #[error("Kafka cannot be asked about its topics: {0}")]
+    #[error("cannot fetch topic metadata from Kafka: {0}")]
     Unreachable(String),
     /// There is no such topic: `usher migrate` makes it.
-    #[error("there is no topic `{0}`; `usher migrate` makes it")]
+    #[error("there is no topic `{0}`; `usher migrate` creates it")]
     Missing(String),
     /// The brokers do not make it.
-    #[error("topic `{topic}` cannot be made: {reason}")]
+    #[error("cannot create topic `{topic}`: {reason}")]
     NotMade {
         /// Which topic.
         topic: String,
@@ -50,7 +50,7 @@ pub enum AdminFault {
         reason: String,
     },
     /// The brokers do not change its settings.
-    #[error("topic `{topic}` cannot be mended: {reason}; have who administers the brokers set {settings}")]
+    #[error("cannot repair topic `{topic}`: {reason}; ask the Kafka administrator to set {settings}")]
     NotMended {
         /// Which topic.
         topic: String,
@@ -60,7 +60,7 @@ pub enum AdminFault {
         reason: String,
     },
     /// The topic is not fit for the log; warnings are among the faults too.
-    #[error("topic `{topic}` is not fit for the log: {}", refused(faults))]
+    #[error("topic `{topic}` is misconfigured for the log: {}", refused(faults))]
     Unfit {
         /// Which topic.
         topic: String,
@@ -92,8 +92,8 @@ fn refused(faults: &[TopicFault]) -> String {
     let refused: Vec<_> = faults.iter().filter(|fault| fault.severity == Severity::Refuse).collect();
     let named: Vec<String> = refused.iter().map(ToString::to_string).collect();
     let remedy = match refused.iter().all(|fault| fault.setting == Setting::Partitions) {
-        true => "`log.partitions` must be what the log was made with",
-        false => "`usher migrate --repair` mends the settings",
+        true => "`log.partitions` must match the number that the log was created with",
+        false => "`usher migrate --repair` fixes the settings",
     };
     format!("{}; {remedy}", named.join("; "))
 }
@@ -126,7 +126,7 @@ pub async fn check_topic(config: &KafkaConfig) -> Result<TopicFacts, AdminFault>
 
 fn warned(config: &KafkaConfig, facts: TopicFacts) -> Result<TopicFacts, AdminFault> {
     for warning in &facts.warnings {
-        warn!(topic = config.topic, %warning, "the log's topic is not as it should be");
+        warn!(topic = config.topic, %warning, "the log's topic is misconfigured");
     }
     Ok(facts)
 }
@@ -216,7 +216,7 @@ impl TopicClient {
                 let new = settings.iter().fold(new, |new, (setting, value)| new.set(setting.name(), value));
                 let made = self.admin()?.create_topics([&new], &options).await;
                 match made.map_err(|fault| self.unreachable(&fault))?.into_iter().next() {
-                    Some(Ok(_)) => info!(topic, partitions, replicas, max_message_bytes, "made the topic"),
+                    Some(Ok(_)) => info!(topic, partitions, replicas, max_message_bytes, "created the topic"),
                     Some(Err((_, RDKafkaErrorCode::TopicAlreadyExists))) => {}
                     Some(Err((_, code))) if rejects_settings(code) => continue,
                     Some(Err((_, code))) => return Err(not_made(code.to_string())),

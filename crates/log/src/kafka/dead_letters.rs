@@ -86,7 +86,7 @@ impl DeadLetters {
             sent => sent,
         };
         let offset = sent.map_err(|fault| DeadLetterFault(self.contact.explain(&fault)))?;
-        Offset::try_from(offset).map_err(|_| DeadLetterFault("not told where".to_owned()))
+        Offset::try_from(offset).map_err(|_| DeadLetterFault("the broker returned no offset".to_owned()))
     }
 
     async fn send(
@@ -143,7 +143,7 @@ fn newest(
     while next < high {
         let left = LIST_TIMEOUT.saturating_sub(start.elapsed());
         if left.is_zero() {
-            return Err(DeadLetterFault("reading them takes too long".to_owned()));
+            return Err(DeadLetterFault("reading them timed out".to_owned()));
         }
         match consumer.poll(left) {
             None => {}

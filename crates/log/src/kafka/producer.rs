@@ -84,7 +84,7 @@ impl PartitionProducer {
             poller: None,
             reporter: None,
         };
-        let no_thread = |fault: std::io::Error| ConfigFault(format!("no thread: {fault}"));
+        let no_thread = |fault: std::io::Error| ConfigFault(format!("cannot start a thread: {fault}"));
         let reporting = Arc::clone(&shared);
         let builder = std::thread::Builder::new().name("usher-reporter".to_owned());
         let reporter = builder.spawn(move || reporting.report_all()).map_err(no_thread)?;
@@ -325,7 +325,8 @@ impl ProducerContext for Deliveries {
 /// An offset as librdkafka tells it: a batch that it found to be a duplicate
 /// is told at -1, 0, 1, ...; the caller sees that those are not in place.
 fn landed(offset: i64) -> Result<Offset, AppendError> {
-    let unplaced = || AppendError::Unknown("it is in the log, but not told where".to_owned());
+    let unplaced =
+        || AppendError::Unknown("the record was written, but the broker returned no offset".to_owned());
     Offset::try_from(offset).map_err(|_| unplaced())
 }
 

@@ -5,17 +5,20 @@
 const KNOWN: [(&str, &str); 4] = [
     (
         "connecting to a PLAINTEXT broker listener?",
-        "the broker does not speak TLS here: set `kafka.security = \"plaintext\"`, or another port",
+        "the broker does not use TLS on this port: set `kafka.security = \"plaintext\"`, or use another port",
     ),
     (
         "certificate verify failed",
-        "the broker's certificate is for another address, or signed by nobody who is trusted here: set \
+        "the broker's certificate is for another address, or signed by an untrusted CA: set \
          `kafka.ca_file`, or SSL_CERT_FILE",
     ),
-    ("alert", "the broker wants a certificate that it trusts: set `kafka.certificate_file` and `key_file`"),
+    (
+        "alert",
+        "the broker requires a trusted client certificate: set `kafka.certificate_file` and `key_file`",
+    ),
     (
         "client SSL authentication might be required",
-        "the broker wants a certificate that it trusts: set `kafka.certificate_file` and `key_file`",
+        "the broker requires a trusted client certificate: set `kafka.certificate_file` and `key_file`",
     ),
 ];
 
@@ -30,10 +33,10 @@ fn hung_up(protocol: &str, said: &str) -> Option<&'static str> {
     let is_at_once = after_ms.parse().is_ok_and(|after_ms: u32| after_ms < AT_ONCE_MS);
     match state.split([')', ',']).next()? {
         "APIVERSION_QUERY" if !protocol.ends_with("ssl") => {
-            Some("the broker hangs up on who does not speak TLS: set `kafka.security = \"tls\"`")
+            Some("the broker closes connections without TLS: set `kafka.security = \"tls\"`")
         }
         "UP" if is_at_once && !protocol.starts_with("sasl") => {
-            Some("the broker hangs up on who does not log in: set `kafka.mechanism`")
+            Some("the broker closes unauthenticated connections: set `kafka.mechanism`")
         }
         _ => None,
     }
@@ -57,7 +60,7 @@ pub(super) fn plain(reason: &str) -> Option<String> {
     // There are none where the broker was gone before it told them.
     let taken = taken.and_then(|taken| taken.split(" (").next()).filter(|taken| !taken.is_empty());
     let meaning = if let Some(taken) = taken {
-        format!("the broker does not take this way to log in (`kafka.mechanism`), but {taken}")
+        format!("the broker does not support this SASL mechanism (`kafka.mechanism`), only {taken}")
     } else if let Some((_, why)) = said.split_once("SASL authentication error: ") {
         let why = why.split(" (after ").next().unwrap_or(why);
         format!("the broker refuses the login ({LOGIN}): {why}")
@@ -85,7 +88,7 @@ mod tests {
                 "ssl://broker:9092/1: SSL handshake failed: Disconnected: connecting to a PLAINTEXT broker listener? \
                  (after 1ms in state SSL_HANDSHAKE)",
                 "broker:9092",
-                "does not speak TLS here",
+                "does not use TLS on this port",
             ),
             (
                 "sasl_ssl://broker:9093/bootstrap: SASL authentication error: Authentication failed: Invalid username \

@@ -210,9 +210,9 @@ impl State {
     }
 
     fn good_token(&self) -> Result<OAuthToken, String> {
-        let why = || self.no_token.clone().unwrap_or_else(|| "it was not given yet".to_owned());
+        let why = || self.no_token.clone().unwrap_or_else(|| "none has been fetched yet".to_owned());
         let token = self.token.as_ref().filter(|token| token.expires_at > SystemTime::now());
-        let token = token.ok_or_else(|| format!("there is no token to log in with: {}", why()))?;
+        let token = token.ok_or_else(|| format!("no authentication token: {}", why()))?;
         let lifetime = token.expires_at.duration_since(SystemTime::UNIX_EPOCH).unwrap_or(Duration::ZERO);
         Ok(OAuthToken {
             token: token.value.expose_secret().to_owned(),
@@ -450,7 +450,7 @@ mod tests {
         let security = Security::new(access, || {});
         let made =
             || config(&security).secured(&ClientConfig::new()).map(drop).map_err(|fault| fault.to_string());
-        assert!(made().unwrap_err().contains("it was not given yet"));
+        assert!(made().unwrap_err().contains("none has been fetched yet"));
         security.show(Err("the client is unknown".to_owned()));
         assert!(made().unwrap_err().contains("the client is unknown"));
         let token = |expires_at| Token { value: "a".into(), principal: "usher".to_owned(), expires_at };

@@ -36,7 +36,7 @@ const ASK_AGAIN: Duration = Duration::from_millis(200);
 
 /// Why there can be no suggestions.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("the group of owners cannot be joined: {0}")]
+#[error("cannot join the writers' consumer group: {0}")]
 pub struct SuggestFault(String);
 
 /// Membership in the group of owners. Dropping it leaves the group in good
@@ -109,7 +109,7 @@ impl Suggestions {
                     match join(&config, &context) {
                         Ok(new) => contact::drop_elsewhere(std::mem::replace(&mut consumer, new)),
                         Err(fault) => {
-                            warn!(%fault, "the group of owners cannot be joined with new certificates")
+                            warn!(%fault, "cannot rejoin the consumer group with new certificates")
                         }
                     }
                     certificates = renewed;
@@ -151,7 +151,7 @@ impl Drop for Suggestions {
         self.leave();
         self.ended.store(true, Ordering::Relaxed);
         if self.thread.take().is_some_and(|thread| thread.join().is_err()) {
-            error!("the thread of the group of owners had panicked");
+            error!("the consumer group thread panicked");
         }
     }
 }
@@ -166,7 +166,7 @@ fn tell(asked: KafkaResult<Members>, members: &watch::Sender<Option<Members>>) {
                 is_news
             });
         }
-        Err(fault) => debug!(%fault, "the brokers do not tell who is in the group of owners"),
+        Err(fault) => debug!(%fault, "the brokers do not report the members of the writers' consumer group"),
     }
 }
 
@@ -207,7 +207,7 @@ impl ConsumerContext for Group {
             self.lost(consumer, moved, &partitions)
         };
         if let Err(fault) = settled {
-            warn!(%fault, "the group of owners could not be followed; it will assign again");
+            warn!(%fault, "cannot apply the consumer group's assignment; the group will assign again");
         }
     }
 }
@@ -250,7 +250,7 @@ impl Group {
             consumer.unassign()?;
         }
         if out_of_contact {
-            warn!("out of contact with the group of owners; its last suggestion stands");
+            warn!("lost contact with the writers' consumer group; keeping its last assignment");
         } else if !self.leaving.load(Ordering::Relaxed) {
             let left = self.suggest.borrow().difference(partitions).copied().collect();
             self.suggest(left);
@@ -263,7 +263,7 @@ impl Group {
             if *last == suggestion {
                 return false;
             }
-            info!(partitions = ?suggestion, "other partitions were assigned to this instance");
+            info!(partitions = ?suggestion, "this instance's partition assignment changed");
             *last = suggestion;
             true
         });

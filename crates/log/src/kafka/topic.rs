@@ -197,12 +197,12 @@ pub(super) fn find_faults(config: &KafkaConfig, layout: &Layout, settings: &Sett
         }
     };
     let (partitions, actual) = (config.partitions.to_string(), layout.partitions.to_string());
-    let why = "the number stands in the log's first record and never changes";
+    let why = "the number is stored in the log's first record and cannot be changed";
     need(layout.partitions == config.partitions, Partitions, &partitions, &actual, Severity::Refuse, why);
     for (setting, expected, why) in [
         (CleanupPolicy, "delete", "compaction would remove records"),
-        (RetentionMs, "-1", "the log is never deleted"),
-        (RetentionBytes, "-1", "the log is never deleted"),
+        (RetentionMs, "-1", "the log must never be deleted"),
+        (RetentionBytes, "-1", "the log must never be deleted"),
         (UncleanLeaderElection, "false", "acknowledged records would be lost"),
         (TimestampType, "LogAppendTime", "a writer compares its clock with the log's"),
     ] {
@@ -216,14 +216,14 @@ pub(super) fn find_faults(config: &KafkaConfig, layout: &Layout, settings: &Sett
     need(fits, MaxMessageBytes, &least, actual, Severity::Refuse, why);
     let (replicas, in_sync) = (i64::from(layout.replicas), settings.number(MinInsyncReplicas));
     let (actual, count) = (settings.text(MinInsyncReplicas), layout.replicas.to_string());
-    let why = "one broker's loss could take acknowledged records along";
+    let why = "losing one broker could lose acknowledged records";
     need(replicas < 3 || in_sync >= 2, MinInsyncReplicas, "at least 2", actual, Severity::Refuse, why);
     need(replicas >= 3, Replicas, "at least 3", &count, Severity::Warn, why);
-    let why = "one broker's absence stops all writing";
+    let why = "losing one broker stops all writes";
     let spare = replicas < 2 || in_sync < replicas;
     need(spare, MinInsyncReplicas, "fewer than the replicas", actual, Severity::Warn, why);
     let actual = settings.text(CompressionType);
-    let why = "the brokers compress every record anew";
+    let why = "the brokers recompress every record";
     need(actual == "producer", CompressionType, "producer", actual, Severity::Warn, why);
     faults
 }

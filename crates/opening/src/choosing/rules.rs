@@ -26,10 +26,12 @@ impl PlaceRule {
     /// The rule as people read it.
     pub(crate) fn says(self) -> &'static str {
         match self {
-            Self::NoSingleSeat => "no single free seat may be left while other seats leave none",
-            Self::WheelchairKept => "wheelchair places are kept for who needs them",
-            Self::HouseKept => "these seats are kept for the house",
-            Self::CompanionWithWheelchair => "a companion place is held only with its wheelchair place",
+            Self::NoSingleSeat => "the selection leaves a single free seat, and another selection would not",
+            Self::WheelchairKept => "wheelchair places are reserved for visitors who need them",
+            Self::HouseKept => "these are house seats",
+            Self::CompanionWithWheelchair => {
+                "a companion seat can only be held together with its wheelchair place"
+            }
         }
     }
 }

@@ -251,7 +251,7 @@ fn with_halls(halls: usize, seats: usize, more: usize) -> Command {
 
 #[track_caller]
 fn refused_with(given: &Given, command: Command, field: &str, problem: &str) {
-    let way_out = "; what is more goes into another opening";
+    let way_out = "; put the rest into another opening";
     let problem = format!("the opening would have {problem}{way_out}");
     given.when(command).then_refused(Refusal::Invalid { field: field.to_owned(), problem });
 }
@@ -266,10 +266,10 @@ fn what_people_bring_is_scheduled() {
 #[test]
 fn who_asks_for_more_than_an_opening_may_have_is_told_which_limit_it_is_and_what_to_do() {
     let refused = |command, field, problem| refused_with(&nothing_yet(), command, field, problem);
-    refused(with_halls(501, 1, 0), "plans", "501 plans, and may have 500");
-    refused(with_halls(1, 1, 500), "showings", "501 showings, and may have 500");
-    refused(with_halls(6, 90_000, 0), "plans", "540000 seats in all its plans, and may have 500000");
-    let problem = "10100000 seats in all its showings, and may have 10000000";
+    refused(with_halls(501, 1, 0), "plans", "501 plans, but the limit is 500");
+    refused(with_halls(1, 1, 500), "showings", "501 showings, but the limit is 500");
+    refused(with_halls(6, 90_000, 0), "plans", "540000 seats in all its plans, but the limit is 500000");
+    let problem = "10100000 seats in all its showings, but the limit is 10000000";
     refused(with_halls(1, 100_000, 100), "showings", problem);
 }
 
@@ -284,13 +284,13 @@ fn what_is_added_later_counts_with_what_there_is() {
         given
     };
     let many = scheduled(with_halls(500, 1, 0));
-    refused_with(&many, add_plan(hall_of(1)), "plan", "501 plans, and may have 500");
-    refused_with(&many, midnight("hall-0"), "showing", "501 showings, and may have 500");
+    refused_with(&many, add_plan(hall_of(1)), "plan", "501 plans, but the limit is 500");
+    refused_with(&many, midnight("hall-0"), "showing", "501 showings, but the limit is 500");
     let large = scheduled(with_halls(5, 90_000, 106));
     large.when(add_plan(hall_of(50_000))).event();
-    let problem = "500001 seats in all its plans, and may have 500000";
+    let problem = "500001 seats in all its plans, but the limit is 500000";
     refused_with(&large, add_plan(hall_of(50_001)), "plan", problem);
-    let problem = "10080000 seats in all its showings, and may have 10000000";
+    let problem = "10080000 seats in all its showings, but the limit is 10000000";
     refused_with(&large, midnight("hall-0"), "showing", problem);
 }
 

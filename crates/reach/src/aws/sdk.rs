@@ -72,7 +72,7 @@ impl Aws {
             Some(region).filter(|region| !region.is_empty()).map(|region| Region::new(region.to_owned()));
         let region = region.or(own).ok_or(AwsError::NoRegion)?;
         let account = self.config.credentials_provider();
-        let account = account.ok_or_else(|| AwsError::Token("there is no account".to_owned()))?;
+        let account = account.ok_or_else(|| AwsError::Token("no AWS credentials found".to_owned()))?;
         let signed = generate_auth_token_from_credentials_provider(region, account).await;
         let (value, expires_at_ms) =
             signed.map_err(|error| AwsError::Token(DisplayErrorContext(&error).to_string()))?;

@@ -61,8 +61,8 @@ fn access(kafka: &Kafka) -> Result<Access, RoleError> {
     let access = Access { tls: tls(kafka)?, login: login(kafka)? };
     if !HAS_TLS && (access.tls.is_some() || access.login.is_some()) {
         return Err(wrong(
-            "kafka.security and kafka.mechanism: this build speaks with brokers in clear and without a login; \
-             shipped builds do more, and so do those with `--features kafka-tls`",
+            "kafka.security and kafka.mechanism: this build supports neither TLS nor SASL for Kafka; use a \
+             shipped build, or build with `--features kafka-tls`",
         ));
     }
     Ok(access)
@@ -72,7 +72,7 @@ fn tls(kafka: &Kafka) -> Result<Option<Tls>, RoleError> {
     let identity = identity("kafka", &kafka.certificate_file, &kafka.key_file)?;
     if kafka.security == config::Security::Plaintext {
         if identity.is_some() || !kafka.ca_file.is_empty() {
-            return Err(wrong("kafka.security: certificates are for \"tls\""));
+            return Err(wrong("kafka.security: certificates require \"tls\""));
         }
         return Ok(None);
     }
@@ -88,7 +88,7 @@ fn login(kafka: &Kafka) -> Result<Option<Login>, RoleError> {
         Mechanism::None => {
             let is_empty =
                 kafka.username.expose_secret().is_empty() && kafka.password.expose_secret().is_empty();
-            let why = "kafka.mechanism: needed to log in, e.g. \"SCRAM-SHA-512\"";
+            let why = "kafka.mechanism: required for authentication, e.g. \"SCRAM-SHA-512\"";
             return if is_empty { Ok(None) } else { Err(wrong(why)) };
         }
         Mechanism::OAuthBearer | Mechanism::AwsMskIam => return Ok(Some(Login::Token)),

@@ -33,7 +33,7 @@ impl Giver {
             (Self::Aws(region), Some(aws)) => {
                 aws.kafka_token(region).await.map_err(|error| error.to_string())
             }
-            (Self::Aws(_), None) => Err("there is no account".to_owned()),
+            (Self::Aws(_), None) => Err("no AWS credentials found".to_owned()),
             (Self::Provider(fetcher, client), _) => {
                 client.get().token(fetcher).await.map_err(|error| error.to_string())
             }

@@ -101,10 +101,10 @@ impl Bookings {
     /// Says which of `changes` cannot be applied, before any is.
     pub(super) fn check(&self, changes: &[Change]) -> Result<(), String> {
         let new = |there: bool, what: &dyn std::fmt::Display| {
-            if there { Err(format!("{what} is there already")) } else { Ok(()) }
+            if there { Err(format!("{what} already exists")) } else { Ok(()) }
         };
         let old = |there: bool, what: &dyn std::fmt::Display| {
-            if there { Ok(()) } else { Err(format!("{what} is not there")) }
+            if there { Ok(()) } else { Err(format!("{what} is missing")) }
         };
         let comes = |name: &PlanName| {
             changes.iter().any(|change| matches!(change, Change::Plan(new, _) if new == name))

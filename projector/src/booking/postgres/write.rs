@@ -88,7 +88,7 @@ pub(super) fn expect(found: u64, expected: usize, what: &str) -> Result<(), Faul
         return Ok(());
     }
     Err(Fault::Missing(format!(
-        "{} of {expected} rows of table {what}s are not there",
+        "{} of {expected} rows of table {what}s are missing",
         expected as u64 - found
     )))
 }

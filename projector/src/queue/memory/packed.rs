@@ -32,7 +32,7 @@ const STATES: [TicketState; 8] = [
 fn pieces<'de, const N: usize, D: Deserializer<'de>>(deserializer: D) -> Result<&'de [[u8; N]], D::Error> {
     match <&[u8]>::deserialize(deserializer)?.as_chunks() {
         (pieces, []) => Ok(pieces),
-        _ => Err(D::Error::custom("it has half a ticket")),
+        _ => Err(D::Error::custom("truncated ticket")),
     }
 }
 
@@ -84,7 +84,7 @@ pub(super) mod entries {
         let pieces = pieces::<ENTRY, D>(deserializer)?;
         let mut entries = CowMap::with_capacity(pieces.len());
         for piece in giving_way(pieces) {
-            let (ticket, entry) = entry(piece).ok_or_else(|| D::Error::custom("it is no ticket"))?;
+            let (ticket, entry) = entry(piece).ok_or_else(|| D::Error::custom("invalid ticket"))?;
             entries.insert(ticket, entry);
         }
         Ok(entries)

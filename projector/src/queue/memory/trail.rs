@@ -64,12 +64,12 @@ impl Serialize for Trail {
 impl<'de> Deserialize<'de> for Trail {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let (steps, []) = <&[u8]>::deserialize(deserializer)?.as_chunks::<STEP>() else {
-            return Err(D::Error::custom("it has half a step"));
+            return Err(D::Error::custom("truncated step"));
         };
         let mut trail = Self::default();
         for step in steps {
             let (offset, before) = step.split_at(8);
-            let whole = |_| D::Error::custom("it is no step");
+            let whole = |_| D::Error::custom("invalid step");
             let offset = Offset::from_le_bytes(offset.try_into().map_err(whole)?);
             trail.add(offset, u32::from_le_bytes(before.try_into().map_err(whole)?));
         }

@@ -15,7 +15,7 @@ pub(super) const CHUNK: usize = 1_000;
 
 /// A checkpoint as it is stored; the first when there is none.
 pub(super) fn parsed(text: Option<&str>) -> RedisResult<Checkpoint> {
-    let broken = |_| RedisError::from((ErrorKind::Parse, "a place is unreadable"));
+    let broken = |_| RedisError::from((ErrorKind::Parse, "a checkpoint is unreadable"));
     text.map_or(Ok(Checkpoint::default()), |text| serde_json::from_str(text).map_err(broken))
 }
 
@@ -145,7 +145,7 @@ impl RedisQueues {
             partition,
             openings = lost.len(),
             position = earliest.position,
-            "Redis lost steps of queue views: they are read again"
+            "Redis lost queue view updates; replaying them from the log"
         );
         let openings: Vec<_> =
             lost.iter().map(|lost| (&lost.opening, lost.checkpoint.position, "")).collect();

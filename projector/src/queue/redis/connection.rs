@@ -107,11 +107,11 @@ impl Connection {
         match answer {
             Err(error) if error.is_timeout() => {
                 if used.unanswered.fetch_add(1, Ordering::Relaxed) + 1 >= SILENT_AFTER {
-                    self.leave(used, "its server does not answer");
+                    self.leave(used, "its server is not responding");
                 }
             }
             Err(error) if is_of_server(error) => self.leave(used, &error.to_string()),
-            Ok(answer) if elsewhere(answer) => self.leave(used, "its server is no primary now"),
+            Ok(answer) if elsewhere(answer) => self.leave(used, "its server is no longer the primary"),
             Ok(_) | Err(_) => used.unanswered.store(0, Ordering::Relaxed),
         }
     }

@@ -101,7 +101,7 @@ impl RedisQueues {
                 let mut position = follows;
                 for located in &group.events {
                     let mut single = Group::of(located);
-                    let step = QueueStep::of(located).ok_or_else(|| broken("a step that is none"))?;
+                    let step = QueueStep::of(located).ok_or_else(|| broken("invalid step"))?;
                     single.add(step).map_err(|error| poison(located, error))?;
                     match self.run_step(opening, &single, position).await? {
                         Applied::Through(through) => position = through,

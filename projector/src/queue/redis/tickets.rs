@@ -70,7 +70,7 @@ impl RedisQueues {
     ) -> Result<AsOf<Option<TicketView>>, ViewError> {
         let (at, reading) = self.ask_for(opening, partition, ticket);
         let all = reading.await?;
-        let missing = || Err(broken("a ticket's answer is missing"));
+        let missing = || Err(broken("the reply for a ticket is missing"));
         let value = all.value.get(at).cloned().unwrap_or_else(missing)?;
         Ok(AsOf { position: all.position, takeover: all.takeover, value })
     }
@@ -100,7 +100,7 @@ impl RedisQueues {
         partition: Partition,
         asked: Asked,
     ) -> Result<Answers, ViewError> {
-        let turn = self.readings.turns.acquire().await.map_err(|_| broken("no reading has its turn"))?;
+        let turn = self.readings.turns.acquire().await.map_err(|_| broken("the read semaphore is closed"))?;
         let tickets = self.readings.begin(&opening, &asked);
         let keys = self.keys(&opening);
         let mut invocation = self.scripts.tickets.key(keys.status);
@@ -133,7 +133,7 @@ fn view(found: Value) -> Result<Option<TicketView>, ViewError> {
     if found == Value::Nil {
         return Ok(None);
     }
-    let unreadable = |_| broken("a ticket's answer is unreadable");
+    let unreadable = |_| broken("the reply for a ticket is unreadable");
     let (state, number, ahead, deadline, from, to): Found = from_redis_value(found).map_err(unreadable)?;
     let state = state.bytes().next().and_then(encode::state);
     let state = state.ok_or_else(|| broken("a ticket's state is unknown"))?;

@@ -241,7 +241,13 @@ fn decode(
     if offset > expected
         && let Some(held_back) = contact.may_say("offsets without records")
     {
-        warn!(partition, offset, expected, held_back, "offsets without records: who else writes here?");
+        warn!(
+            partition,
+            offset,
+            expected,
+            held_back,
+            "offsets without records: check whether another producer writes to this topic"
+        );
     }
     match foreign {
         Some(newer @ DecodeError::Newer(_)) => return Err(Failure::Record(newer)),
