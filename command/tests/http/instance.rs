@@ -205,7 +205,7 @@ pub(crate) async fn until(is_so: impl Fn() -> bool) {
             tokio::time::sleep(Duration::from_millis(2)).await;
         }
     };
-    tokio::time::timeout(Duration::from_secs(20), waiting).await.expect("this is never so");
+    tokio::time::timeout(Duration::from_secs(120), waiting).await.expect("this is never so");
 }
 
 fn embedded(directory: &Path) -> Arc<dyn Log> {

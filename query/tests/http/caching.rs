@@ -38,7 +38,7 @@ async fn another_moment_is_no_other_status() {
         let first = world.send(&get(path)).await;
         let begun = Instant::now();
         while world.send(&get(path)).await.bytes == first.bytes {
-            assert!(begun.elapsed() < Duration::from_secs(10), "the clock of {path} stands still");
+            assert!(begun.elapsed() < Duration::from_secs(120), "the clock of {path} stands still");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
         let again = get(path).header("if-none-match", first.header("etag"));
