@@ -134,7 +134,7 @@ fn a_start_that_fails_says_why_in_one_line() {
         (&["--config", "nowhere.toml", "serve"], &[], "nowhere.toml"),
         (&["command"], &[], "USHER_KAFKA__BROKERS"),
         (&["command"], &[("USHER_KAFKA__BROKERS", "127.0.0.1:1")], "draw.keys"),
-        (&["command"], &everywhere, "http.advertise (USHER_HTTP__ADVERTISE): needed"),
+        (&["command"], &everywhere, "http.advertise (USHER_HTTP__ADVERTISE): required"),
         (&["command"], &late, "not below writer.patience_ms"),
         (&["migrate"], &[("USHER_REDIS__PREFIX", "a{b}")], "redis.prefix: takes"),
         (

@@ -18,6 +18,7 @@ mod referee;
 mod world;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Mutex;
 
 use usher_command::writer::WriterRules;
 
@@ -47,17 +48,21 @@ fn no_rule_bends_under_any_fault() {
     let one =
         std::env::var("USHER_STACK_SEED").ok().map(|seed| seed.parse::<u64>().expect("a seed is a number"));
     let seeds = one.map_or(0..SEEDS, |seed| seed..seed + 1);
-    let mut all = world::Summary::default();
-    for seed in seeds {
-        match play(seed, WriterRules::default()) {
-            Ok(summary) => all.add(&summary),
-            Err(broken) => {
-                // Also when another test has silenced panics.
-                println!("seed {seed}: {broken}");
-                panic!("seed {seed}: {broken}");
-            }
+    let all = Mutex::new(world::Summary::default());
+    let cores = std::thread::available_parallelism().unwrap().get();
+    std::thread::scope(|scope| {
+        for first in 0..cores {
+            let (seeds, all) = (seeds.clone().skip(first).step_by(cores), &all);
+            scope.spawn(move || {
+                for seed in seeds {
+                    let played = play(seed, WriterRules::default());
+                    let summary = played.unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+                    all.lock().unwrap().add(&summary);
+                }
+            });
         }
-    }
+    });
+    let all = all.into_inner().unwrap();
     println!("{all:?}");
     if one.is_none() {
         // A simulation in which nothing happens would find nothing.
@@ -88,11 +93,7 @@ fn a_seed_replays_exactly() {
 
 /// The first seed at which a writer without a rule is caught.
 fn caught(rules: WriterRules) -> Option<(u64, String)> {
-    let hook = std::panic::take_hook();
-    std::panic::set_hook(Box::new(|_| {}));
-    let found = (0..PATIENCE).find_map(|seed| play(seed, rules).err().map(|broken| (seed, broken)));
-    std::panic::set_hook(hook);
-    found
+    (0..PATIENCE).find_map(|seed| play(seed, rules).err().map(|broken| (seed, broken)))
 }
 
 #[test]

@@ -85,7 +85,7 @@ fn a_record_fails_before_whoever_sent_it_has_gone() {
 #[test]
 fn a_name_that_redis_or_kafka_would_read_otherwise_is_an_error() {
     let error = load_with(&[("USHER_REDIS__PREFIX", "a{b}"), ("USHER_KAFKA__TOPIC", "")]).unwrap_err();
-    assert!(error.contains("redis.prefix: takes") && error.contains("kafka.topic: takes"), "{error}");
+    assert!(error.contains("redis.prefix: must be") && error.contains("kafka.topic: must be"), "{error}");
 }
 
 #[test]

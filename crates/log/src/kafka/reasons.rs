@@ -100,7 +100,7 @@ mod tests {
                 "sasl_ssl://broker:9093/bootstrap: SASL PLAIN mechanism handshake failed: Broker: Unsupported SASL \
                  mechanism: broker's supported mechanisms: SCRAM-SHA-256,SCRAM-SHA-512 (after 1ms in state AUTH_HANDSHAKE)",
                 "broker:9093",
-                "but SCRAM-SHA-256,SCRAM-SHA-512",
+                "only SCRAM-SHA-256,SCRAM-SHA-512",
             ),
         ] {
             let plain = plain(reason).unwrap();
