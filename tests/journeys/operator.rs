@@ -136,7 +136,7 @@ fn a_start_that_fails_says_why_in_one_line() {
         (&["command"], &[("USHER_KAFKA__BROKERS", "127.0.0.1:1")], "draw.keys"),
         (&["command"], &everywhere, "http.advertise (USHER_HTTP__ADVERTISE): required"),
         (&["command"], &late, "not below writer.patience_ms"),
-        (&["migrate"], &[("USHER_REDIS__PREFIX", "a{b}")], "redis.prefix: takes"),
+        (&["migrate"], &[("USHER_REDIS__PREFIX", "a{b}")], "redis.prefix: must be"),
         (
             &["projector"],
             &[("USHER_KAFKA__BROKERS", "127.0.0.1:1"), ("USHER_DRAW__KEYS", &draw)],
