@@ -18,7 +18,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, projection: queue }
             exp_annotations:
-              summary: "The view queue has not moved for a minute, though there is something to do"
+              summary: "The view queue has pending records but has been stalled for a minute"
               do: "Visitors see the past. /health/ready of projector says why."
       - eval_time: 5m
         alertname: ViewStandsStill

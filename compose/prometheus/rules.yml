@@ -8,14 +8,14 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is not responding"
           do: "See whether it runs, and what its log says last."
       - alert: ViewStandsStill
         expr: max by (projection) (usher_projection_still_seconds) > 60
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "The view {{ $labels.projection }} has not moved for a minute, though there is something to do"
+          summary: "The view {{ $labels.projection }} has pending records but has been stalled for a minute"
           do: "Visitors see the past. /health/ready of projector says why."
       - alert: ViewBehind
         expr: max by (projection) (usher_projection_lag) > 10000
@@ -28,57 +28,57 @@ groups:
         expr: sum by (rule) (usher_rules_broken_total) > 0
         labels: { severity: page }
         annotations:
-          summary: "The log shows that a rule was broken: {{ $labels.rule }}"
+          summary: "The audit found a rule violation: {{ $labels.rule }}"
           do: "`usher audit report` shows what it cost whom. Pause the opening if it goes on."
       - alert: ProjectionStopped
         expr: max by (projection, partition) (usher_projection_stopped) > 0
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.projection }} of partition {{ $labels.partition }} met a record that it cannot apply"
+          summary: "{{ $labels.projection }} of partition {{ $labels.partition }} stopped at a record that it cannot apply"
           do: "The record is a dead letter. `usher projector inspect` shows which and why; `resume` or `skip` goes on."
       - alert: WebhooksDead
         expr: sum by (receiver) (increase(usher_webhooks_dead_total[15m])) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.receiver }} refused webhooks for good"
+          summary: "{{ $labels.receiver }} has webhooks in the dead-letter list"
           do: "List them, and send them again (docs/webhooks.md)."
       - alert: WebhookReceiverGone
         expr: max by (receiver) (usher_webhooks_gone) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.receiver }} says that it is gone for good (410)"
+          summary: "{{ $labels.receiver }} responded with 410 Gone"
           do: "Ask the shop. Then take it out of webhooks.receivers, or give it its new url."
       - alert: DrawWaits
         expr: max(usher_beacons_overdue) > 0
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: "A draw waits for its beacon's round, which should be there"
+          summary: "A draw is waiting for an overdue beacon round"
           do: "Bring it by PUT .../beacon (docs/draw.md)."
       - alert: CommandsRefused
         expr: sum(increase(usher_mailbox_full_total[5m])) > 1000
         labels: { severity: page }
         annotations:
-          summary: "More commands come than one partition takes"
+          summary: "A partition is overloaded and rejects commands"
           do: "They are told to come again. Limit joins (limits.joins_per_opening_per_second), or admit fewer at a time."
       - alert: LogEndangered
         expr: sum(increase(usher_problems_total{type="log-endangered"}[5m])) > 0
         labels: { severity: page }
         annotations:
-          summary: "The topic's settings would have records deleted, so no command is taken"
+          summary: "Commands are refused because the topic's settings allow record deletion"
           do: "Run `usher migrate --repair`."
       - alert: Errors
         expr: sum(increase(usher_problems_total{type="internal"}[5m])) > 10
         labels: { severity: page }
         annotations:
-          summary: "usher answers with errors of its own"
+          summary: "usher responds with server errors"
           do: "Its log has a line for each, with the request's id."
       - alert: AnswersSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(usher_http_request_seconds_bucket{method="PUT"}[5m]))) > 1
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "One command in a hundred takes longer than a second"
+          summary: "The p99 command latency is above one second"
           do: "See which by route, and whether processors are busy."
       - alert: RedisFull
         expr: redis_memory_used_bytes / (redis_memory_max_bytes > 0) > 0.8
@@ -92,5 +92,5 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "80 % of Postgres's connections are taken"
+          summary: "80 % of Postgres's connections are in use"
           do: "Lower postgres.max_connections of the roles, or allow more."

@@ -119,7 +119,7 @@ def test_the_log_is_followed_into_a_file(running: dict[str, str], tmp_path: Path
     finally:
         process.terminate()
         said, _ = process.communicate(timeout=60)
-    assert process.returncode == 0 and "found them the same" in said
+    assert process.returncode == 0 and "records copied and verified" in said
     assert (tmp_path / "log.usher").stat().st_size > 0
 
 

@@ -153,8 +153,8 @@ fn watch<F>(
             let looked = looked.unwrap_or_else(|_| Err(format!("no response within {SEEN_WITHIN:?}")));
             if well != Some(looked.is_ok()) {
                 match &looked {
-                    Ok(()) => info!(part, "reached"),
-                    Err(reason) => warn!(part, reason, "cannot be reached; retrying"),
+                    Ok(()) => info!(part, "the server is reachable"),
+                    Err(reason) => warn!(part, reason, "the server cannot be reached; retrying"),
                 }
                 well = Some(looked.is_ok());
             }

@@ -95,7 +95,7 @@ async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
     let told = play(|opening| at(&usher, opening)).await;
     // The same command again copies the rest.
     let said = copied(&environment(&data), &data, &backup).await;
-    assert!(said.contains("found them the same"), "{said}");
+    assert!(said.contains("records copied and verified"), "{said}");
     usher.kill();
     fs::remove_dir_all(&data).unwrap();
 

@@ -117,7 +117,7 @@ async fn servers_that_go_away_are_named_and_waited_for() {
     {
         let log = process.log();
         let told = |what: &str| log.lines().filter(|line| line.contains(what) && line.contains(part)).count();
-        let (away, reached) = (told("cannot be reached; retrying"), told("reached part"));
+        let (away, reached) = (told("cannot be reached; retrying"), told("is reachable part"));
         // A loaded machine may be slow to answer once more.
         assert!((1..=3).contains(&away) && (2..=4).contains(&reached), "{part}: {log}");
     }

@@ -57,7 +57,10 @@ impl<T> Partition<T> {
     fn take_over(&mut self, now: Timestamp, random: u64) {
         if let Err(fault) = start::check_draw_keys(&self.confirmed, &self.config.draw_keys) {
             if self.hindered_by(Some(fault.to_string())) {
-                error!(partition = self.id, %fault, "not taking the partition over: the draw keys do not match");
+                error!(
+                    partition = self.id, %fault,
+                    "the partition accepts no commands: restore the original draw key, in draw.keys or as `draw.key`"
+                );
             }
             self.back_off(now, random);
             return;

@@ -74,6 +74,7 @@ pub async fn act(config: Config, act: LogAct, stop: CancellationToken) -> Result
     summary::print_position(&copying.copier, &copying.plan);
     summary::print_contents(&copying.plan);
     summary::warn_of_gaps(&copying.plan);
+    summary::warn_of_lost_draw_key(&config, &copying.plan);
     if options.follow {
         info!("the copy is up to date; following new records");
         copying.follow(&stop).await.map_err(failed)?;

@@ -44,7 +44,7 @@ pub enum Unavailable {
     #[error("{FILE} in the data directory: {0}")]
     File(#[from] io::Error),
     #[cfg(feature = "servers")]
-    #[error("usher_staff.keys (`usher migrate` creates it): {0}")]
+    #[error("the table usher_staff.keys: {0}; check postgres.url, and that `usher migrate` has run")]
     Database(#[from] sqlx::Error),
     #[error("the key store ({FILE}, or usher_staff.keys) is damaged: {0}")]
     Damaged(#[from] serde_json::Error),

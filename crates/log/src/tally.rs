@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, KeyChange};
-use usher_events::ids::{Hash, OpeningId};
+use usher_events::ids::{CommandId, Hash, OpeningId};
 use usher_events::time::Timestamp;
 
 use crate::copy::{CopyError, Source};
@@ -50,6 +50,17 @@ pub struct Head {
     pub has_subjects: bool,
 }
 
+/// What an opening that is not drawn yet has committed to.
+#[derive(Debug, Clone)]
+pub struct Undrawn {
+    /// The draw key that its seed derives from.
+    pub key_id: String,
+    /// The command that scheduled it.
+    pub scheduled_by: CommandId,
+    /// The hash of its seed.
+    pub commitment: Hash,
+}
+
 /// What a log contains.
 #[derive(Debug, Clone, Default)]
 pub struct Tally {
@@ -57,6 +68,8 @@ pub struct Tally {
     pub tips: BTreeMap<Partition, Tip>,
     /// Of each opening.
     pub heads: BTreeMap<OpeningId, Head>,
+    /// The openings that still need their draw key.
+    pub undrawn: BTreeMap<OpeningId, Undrawn>,
     /// The partition count that its takeovers state.
     pub partitions: Option<u32>,
     /// Each with the offset of its event.
@@ -140,8 +153,19 @@ impl Tally {
         let (events, chain) = (record.headers.seq.saturating_sub(1), record.headers.chain);
         let head = self.heads.entry(opening.clone()).or_insert(Head { events, chain, has_subjects: false });
         (head.events, head.chain) = (head.events + 1, chain);
-        head.has_subjects = head.has_subjects
-            || matches!(record.event().as_deref(), Ok(Event::VisitorJoined(joined)) if joined.subject.is_some());
+        match record.event().as_deref() {
+            Ok(Event::VisitorJoined(joined)) => head.has_subjects |= joined.subject.is_some(),
+            Ok(Event::OpeningScheduled(scheduled)) => {
+                let undrawn = Undrawn {
+                    key_id: scheduled.draw_key_id.clone(),
+                    scheduled_by: record.headers.command_id,
+                    commitment: scheduled.seed_commitment,
+                };
+                self.undrawn.insert(opening.clone(), undrawn);
+            }
+            Ok(Event::DrawHeld(_) | Event::OpeningClosed(_)) => drop(self.undrawn.remove(opening)),
+            _ => {}
+        }
     }
 }
 

@@ -13,6 +13,9 @@ use usher_http::receipt::ReceiptKeys;
 
 use crate::RoleError;
 
+/// The id of the draw key that `serve` generates.
+pub const GENERATED_DRAW_KEY_ID: &str = "local";
+
 /// The configured API keys, those given in clear hashed; `more` are added. Where
 /// they are renewed, so are these.
 pub fn keys(config: &Config, more: Vec<KeyConfig>) -> Result<Keys, RoleError> {
@@ -56,17 +59,18 @@ pub fn draw_keys(config: &Config, made: Option<SecretString>) -> Result<Arc<Draw
     Ok(ring)
 }
 
-fn draw_keys_of(config: &Config, made: Option<SecretString>) -> Result<DrawKeys, RoleError> {
+/// The same ring, as it is now.
+pub fn draw_keys_of(config: &Config, made: Option<SecretString>) -> Result<DrawKeys, RoleError> {
     let configured = config.draw.keys.iter().map(|key| (key.id.clone(), key.secret.clone()));
     // The settings of a deployment that moved from `serve` have the generated key already.
-    let is_configured = |made: &SecretString| {
-        config
-            .draw
-            .keys
-            .iter()
-            .any(|key| key.id == "local" && key.secret.expose_secret() == made.expose_secret())
-    };
-    let made = made.filter(|made| !is_configured(made)).map(|secret| ("local".to_owned(), secret));
+    let is_configured =
+        |made: &SecretString| {
+            config.draw.keys.iter().any(|key| {
+                key.id == GENERATED_DRAW_KEY_ID && key.secret.expose_secret() == made.expose_secret()
+            })
+        };
+    let made =
+        made.filter(|made| !is_configured(made)).map(|secret| (GENERATED_DRAW_KEY_ID.to_owned(), secret));
     let ring = DrawKeys::new(configured.chain(made).collect());
     ring.map_err(|error| RoleError::Setting(format!("draw.keys: {error}")))
 }

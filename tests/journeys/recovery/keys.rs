@@ -121,6 +121,27 @@ async fn a_lost_subject_key_refuses_claims_until_it_is_restored() {
 }
 
 #[tokio::test]
+async fn a_lost_draw_key_is_reported_by_every_copy_and_survives_in_incremental_backups() {
+    let _permit = machine::beside_others().await;
+    let mut site = Site::with_operator();
+    let mut usher = site.spawn("usher serve --sample");
+    usher.ready().await;
+    usher.stop().await;
+    let warning = "lacks the draw key";
+    assert!(!site.run("usher log copy --from data --to monday.usher").contains(warning));
+
+    site.run("mv data/draw.key original.key");
+    assert!(site.run("usher log copy --from data --to late.usher").contains(warning));
+    assert!(site.run("usher log copy --from late.usher --to restored").contains(warning));
+    site.run("usher key webhook > restored/draw.key");
+    assert!(site.run("usher log copy --from restored --to other-key.usher").contains(warning));
+
+    site.run("usher log copy --from data --to tuesday.usher --since monday.usher");
+    assert!(!site.run("usher log copy --from tuesday.usher --to data --state-only").contains(warning));
+    site.run("cmp data/draw.key original.key");
+}
+
+#[tokio::test]
 async fn a_receipt_key_verifies_through_changes_of_settings_until_it_is_removed() {
     let _permit = machine::beside_others().await;
     let mut site = Site::with_operator();

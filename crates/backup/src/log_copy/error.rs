@@ -35,11 +35,11 @@ pub enum Error {
     #[error("this is an incremental backup without partition {0}: restore the full backup first")]
     NotFull(Partition),
     #[error(
-        "usher has already been started at the destination, and began a log of its own there: restore into an empty directory or a new topic (kafka.topic), before starting usher"
+        "usher has already been started at the destination, which now has its own log: restore into an empty directory or a new topic (kafka.topic), before starting usher"
     )]
     AlreadyStarted,
     #[error(
-        "{place} has {has} records in partition {partition}, the source only {offered}: it is newer, or another log. Restore backups oldest first, into an empty directory or a new topic"
+        "{place} has {has} records in partition {partition}, the source only {offered}: it is newer, or another log, or usher has run there since the last restore. Back up to a new file; restore backups oldest first, into an empty directory or a new topic"
     )]
     Ahead { place: String, partition: Partition, has: u64, offered: u64 },
     #[error(
@@ -49,7 +49,7 @@ pub enum Error {
     #[error("the source has keys or webhooks, which would be lost: set postgres.url for the destination")]
     NeedsDatabase,
     #[error(
-        "the destination has a different {0}. If the source has lost its key, restore it from a backup with --state-only; otherwise copy to a new file, directory or database"
+        "the destination or the --since backup has a different {0}. If the source has lost its key, restore it from a backup with --state-only; otherwise make a full copy to a new file, directory or database"
     )]
     Conflict(String),
     #[error(

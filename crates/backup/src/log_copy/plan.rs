@@ -50,7 +50,7 @@ impl Plan {
             partition_count([from.partitions().or(from.origin.partitions(config).ok()), to.partitions()])?;
             cluster.create_topics().await?;
         }
-        let since = since(config, options, &from, &ends).await?;
+        let (since, earlier_keys) = since(config, options, &from, &ends).await?;
         if to.is_new() {
             to.file.base.clone_from(&since.tips);
         } else if since.reaches(&to.file.base).is_err() {
@@ -87,6 +87,8 @@ impl Plan {
         }
         let logged: Register = expected.key_changes.iter().map(|(_, change)| change.clone()).collect();
         state.register.add(logged.changes());
+        // As with a full backup that is appended to, the newest file has every key, even one lost since.
+        state.merge(&earlier_keys)?;
         state.merge(&existing).map_err(|error| match error {
             Error::Conflict(key) if options.state_only => Error::Regenerated(key),
             error => error,
@@ -99,14 +101,21 @@ impl Plan {
     }
 }
 
-/// The copy that `--since` names, or an empty log.
-async fn since(config: &Config, options: &CopyOptions, from: &Side, ends: &Ends) -> Result<Tally, Error> {
-    let Some(place) = &options.since else { return Ok(Tally::default()) };
+/// The copy that `--since` names, with the keys in it; or an empty log.
+async fn since(
+    config: &Config,
+    options: &CopyOptions,
+    from: &Side,
+    ends: &Ends,
+) -> Result<(Tally, State), Error> {
+    let Some(place) = &options.since else { return Ok(Default::default()) };
     let mut earlier = Side::new(config, place)?;
     earlier.inspect(false)?;
     let tally = earlier.tally().await?;
     ensure_not_ahead(place, &tally, from, ends).map_err(|_| Error::ForeignSince(place.to_string()))?;
-    Ok(Tally { partitions: tally.partitions.or(earlier.partitions()), ..tally })
+    let partitions = tally.partitions.or(earlier.partitions());
+    let keys = State { webhooks: None, ..earlier.file.trailer.unwrap_or_default() };
+    Ok((Tally { partitions, ..tally }, keys))
 }
 
 /// `before`, continued with the source.

@@ -1,8 +1,11 @@
 //! What a copy reports: what it verified, and what it lacks.
 
 use tracing::warn;
+use usher_config::Config;
+use usher_events::draw::commitment;
 use usher_events::event::Signs;
 use usher_log::copy::Copier;
+use usher_runtime::key_rings::{self, GENERATED_DRAW_KEY_ID};
 use usher_text::terminal;
 
 use super::plan::Plan;
@@ -13,10 +16,12 @@ pub(super) fn print_position(copier: &Copier, plan: &Plan) {
     let ends = (0_u32..).zip(copier.ends()).filter(|(_, end)| *end > 0);
     let ends: Vec<String> = ends.map(|(partition, end)| format!("{partition}.{end}")).collect();
     let summary = copier.summary();
-    let newest =
-        summary.newest.or(plan.expected.newest).map(|at| format!(", the last one of {}", at.to_rfc3339()));
+    let newest = summary
+        .newest
+        .or(plan.expected.newest)
+        .map(|at| format!("; the newest record is from {}", at.to_rfc3339()));
     terminal::say(&format!(
-        "copied {} records{}, and found them the same\nthe copy ends at {}\n",
+        "records copied and verified: {}{}\nlog position of the copy (partition.offset): {}\n",
         summary.records,
         newest.unwrap_or_default(),
         ends.join(",")
@@ -84,6 +89,26 @@ pub(super) fn warn_of_gaps(Plan { from, to, expected, before, state, .. }: &Plan
             warn!(
                 sha256,
                 "the roles accept the operator key that `serve` generated only if its hash is in auth.keys"
+            );
+        }
+    }
+}
+
+/// Warns of openings that were scheduled with a generated draw key that is neither in the copy nor in
+/// the settings. Other draw keys belong to the settings, which a backup does not contain.
+pub(super) fn warn_of_lost_draw_key(config: &Config, Plan { expected, state, .. }: &Plan) {
+    let generated = state.keys.get(DRAW_KEY).map(|secret| secret.as_str().into());
+    let rings = [generated, None].map(|generated| key_rings::draw_keys_of(config, generated).ok());
+    for (opening, undrawn) in &expected.undrawn {
+        let mut seeds =
+            rings.iter().flatten().flat_map(|ring| ring.seed(&undrawn.key_id, opening, undrawn.scheduled_by));
+        if undrawn.key_id == GENERATED_DRAW_KEY_ID
+            && !seeds.any(|seed| commitment(&seed) == undrawn.commitment)
+        {
+            warn!(
+                %opening,
+                "the copy lacks the draw key of this opening, which is not drawn yet: its partition accepts no \
+                 commands until the original `draw.key` is restored (docs/backup.md)"
             );
         }
     }
