@@ -17,12 +17,20 @@ module "people" {
   region = var.region
 }
 
+module "gitlab_network" {
+  source  = "../modules/gitlab-network"
+  count   = var.gitlab_network == null ? 0 : 1
+  network = var.gitlab_network
+  key_arn = module.key.arn
+}
+
 module "pipeline" {
   source            = "../modules/pipeline"
   count             = var.source_repository == null ? 0 : 1
   region            = var.region
   source_repository = var.source_repository
-  gitlab            = var.gitlab
+  gitlab            = var.gitlab == null ? null : merge(var.gitlab, module.gitlab_network[*].access...)
+  production        = var.production
   repository        = { url = module.images.url, arn = module.images.arn }
   key_arn           = module.key.arn
 }

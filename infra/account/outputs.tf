@@ -7,3 +7,8 @@ output "connection" {
   description = "The connection with the source, which a person has to agree to once."
   value       = one(module.pipeline[*].connection_arn)
 }
+
+output "client_vpn" {
+  description = "The Client VPN endpoint's id."
+  value       = one(module.gitlab_network[*].client_vpn)
+}

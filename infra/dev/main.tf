@@ -8,6 +8,22 @@ data "aws_route53_zone" "this" {
   name = var.zone
 }
 
+locals {
+  sizes = {
+    command   = { cpu = 512, memory = 1024, count = 1 }
+    query     = { cpu = 256, memory = 1024, count = 1 }
+    projector = { cpu = 256, memory = 1024, count = 1 }
+  }
+  most_instances = { command = 2, query = 4 }
+}
+
+module "preflight" {
+  source         = "../modules/preflight"
+  zones          = var.zones
+  sizes          = local.sizes
+  most_instances = local.most_instances
+}
+
 module "usher" {
   source         = "../modules/region"
   environment    = "dev"
@@ -23,25 +39,22 @@ module "usher" {
   api_keys       = var.api_keys
   alarm_mail     = []
 
-  kafka    = { instance_type = "kafka.t3.small", storage_gb = 20, storage_max_gb = 100 }
-  redis    = { node_type = "cache.t4g.micro", copies = 1 }
-  postgres = { instance_class = "db.t4g.small", storage_gb = 20, standby = false, backup_days = 1 }
-  sizes = {
-    command   = { cpu = 512, memory = 1024, count = 1 }
-    query     = { cpu = 256, memory = 1024, count = 1 }
-    projector = { cpu = 256, memory = 1024, count = 1 }
-  }
-  most_instances    = { command = 2, query = 4 }
+  kafka             = { instance_type = "kafka.t3.small", storage_gb = 20, storage_max_gb = 100 }
+  redis             = { node_type = "cache.t4g.micro", copies = 1 }
+  postgres          = { instance_class = "db.t4g.small", storage_gb = 20, standby = false, backup_days = 1 }
+  sizes             = local.sizes
+  most_instances    = local.most_instances
   expected_visitors = { default = 1000 }
 }
 
 module "sleep" {
-  source      = "../modules/sleep"
-  name        = "usher-dev"
-  cluster     = module.usher.cluster.name
-  cluster_arn = module.usher.cluster.arn
-  counts      = { command = 1, query = 1, projector = 1, watch = 1 }
-  database    = module.usher.database
-  time_zone   = var.time_zone
-  key_arn     = module.usher.key_arn
+  source         = "../modules/sleep"
+  name           = "usher-dev"
+  cluster        = module.usher.cluster.name
+  scaling_rights = module.usher.scaling_rights
+  alarm_topics   = [module.usher.alarm_topic]
+  counts         = { command = 1, query = 1, projector = 1, watch = 1 }
+  database       = module.usher.database
+  time_zone      = var.time_zone
+  key_arn        = module.usher.key_arn
 }

@@ -1,8 +1,25 @@
-# The second region. Asleep it follows prod's log, and keeps the database's backups; awake it is an usher that takes
-# prod's place. docs/disaster-recovery.md says how.
+# The standby region. It follows the primary's log and keeps its database backups. `infra/failover` turns it into a
+# full deployment (docs/disaster-recovery.md).
 
 locals {
-  cidr = "10.42.0.0/16"
+  name = "usher-${var.environment}"
+  # A secret's replica has the same ARN, except for the region.
+  datadog = var.datadog == null ? null : {
+    site           = var.datadog.site
+    key_secret_arn = replace(var.datadog.key_secret_arn, "/:secretsmanager:[^:]+:/", ":secretsmanager:${var.region}:")
+  }
+}
+
+module "sizes" {
+  source = "../modules/production-sizes"
+}
+
+# Checked on standby too: during a failover it is too late to ask for a quota.
+module "preflight" {
+  source         = "../modules/preflight"
+  zones          = var.zones
+  sizes          = module.sizes.tasks
+  most_instances = module.sizes.most_instances
 }
 
 data "aws_ecr_repository" "usher" {
@@ -15,7 +32,7 @@ data "aws_route53_zone" "this" {
 
 module "key" {
   source = "../modules/key"
-  name   = "usher-dr-backups"
+  name   = "${local.name}-backups"
   region = var.region
 }
 
@@ -28,9 +45,9 @@ resource "aws_db_instance_automated_backups_replication" "prod" {
 
 module "network" {
   source = "../modules/network"
-  name   = "usher-dr"
+  name   = local.name
   region = var.region
-  cidr   = local.cidr
+  cidr   = var.cidr
   zones  = var.zones
   # Asleep, a zone that is lost is no hurry.
   exit_in_each_zone = var.awake
@@ -39,7 +56,7 @@ module "network" {
 
 module "log_copy" {
   source         = "../modules/log-copy"
-  name           = "usher-dr-log"
+  name           = "${local.name}-log"
   region         = var.region
   from           = var.prod_log
   to             = one([for usher in module.usher : merge(usher.brokers, { region = var.region, brokers = usher.brokers.addresses })])
@@ -52,31 +69,46 @@ module "log_copy" {
 }
 
 module "usher" {
-  source             = "../modules/region"
-  count              = var.awake ? 1 : 0
-  environment        = "dr"
-  protected          = true
-  region             = var.region
-  zones              = var.zones
-  cidr               = local.cidr
-  network            = module.network
-  domain             = var.domain
-  zone_id            = data.aws_route53_zone.this.zone_id
-  answers_for_domain = var.answers_for_domain
-  image              = var.image
-  repository_arn     = data.aws_ecr_repository.usher.arn
-  settings           = var.settings
-  api_keys           = var.api_keys
-  alarm_mail         = var.alarm_mail
+  source              = "../modules/region"
+  count               = var.awake ? 1 : 0
+  environment         = var.environment
+  protected           = true
+  deletion_protection = var.deletion_protection
+  restore_from        = { backups_arn = aws_db_instance_automated_backups_replication.prod.id }
+  price_class         = var.price_class
+  datadog             = local.datadog
+  second_region       = var.second_region
+  followed_by         = var.followed_by
+  region              = var.region
+  zones               = var.zones
+  cidr                = var.cidr
+  network             = module.network
+  domain              = var.domain
+  zone_id             = data.aws_route53_zone.this.zone_id
+  answers_for_domain  = var.answers_for_domain
+  image               = var.image
+  repository_arn      = data.aws_ecr_repository.usher.arn
+  settings            = var.settings
+  api_keys            = var.api_keys
+  alarm_mail          = var.alarm_mail
 
-  kafka    = { instance_type = "kafka.m7g.large", storage_gb = 100, storage_max_gb = 2000 }
-  redis    = { node_type = "cache.t4g.medium", copies = 2 }
-  postgres = { instance_class = "db.t4g.large", storage_gb = 100, standby = true, backup_days = 14 }
-  sizes = {
-    command   = { cpu = 1024, memory = 4096, count = 2 }
-    query     = { cpu = 512, memory = 2048, count = 2 }
-    projector = { cpu = 1024, memory = 2048, count = 2 }
+  kafka             = module.sizes.kafka
+  redis             = module.sizes.redis
+  postgres          = module.sizes.postgres
+  sizes             = module.sizes.tasks
+  most_instances    = module.sizes.most_instances
+  expected_visitors = var.expected_visitors
+}
+
+module "guard" {
+  source = "../modules/guard"
+  count  = var.deletion_protection ? 1 : 0
+  ids    = [module.log_copy.file_system, module.key.arn, aws_db_instance_automated_backups_replication.prod.id]
+}
+
+check "primary_is_not_us_east_1" {
+  assert {
+    condition     = var.prod_log.region != "us-east-1"
+    error_message = "A failover changes CloudFront, Route 53 and IAM, whose APIs are in us-east-1. It cannot run if that region is lost."
   }
-  most_instances    = { command = 8, query = 40 }
-  expected_visitors = { default = 20000 }
 }

@@ -14,6 +14,6 @@ terraform {
 provider "aws" {
   region = var.region
   default_tags {
-    tags = { project = "usher", environment = "dr" }
+    tags = { project = "usher", environment = var.environment }
   }
 }

@@ -52,17 +52,65 @@ variable "prod_database_arn" {
 
 variable "prod_log" {
   description = "The log that is followed: prod's output `log`."
-  type        = object({ region = string, network_id = string, cidr = string, arn = string, brokers = string })
+  type        = object({ name = optional(string, "usher-prod"), region = string, network_id = string, cidr = string, arn = string, brokers = string })
 }
 
 variable "awake" {
-  description = "Whether usher runs here, instead of following prod."
+  description = "Whether the full deployment exists. `infra/failover` sets it."
   type        = bool
   default     = false
 }
 
 variable "answers_for_domain" {
-  description = "Whether visitors who ask for the name come here. Move the name first (docs/disaster-recovery.md)."
+  description = "Whether the domain has been moved here. `infra/failover` sets it."
   type        = bool
   default     = false
+}
+
+variable "environment" {
+  description = "The name after `usher-`. A second standby, for failback, needs another."
+  type        = string
+  default     = "dr"
+}
+
+variable "cidr" {
+  description = "The network's address range, a /16 that the primary does not use."
+  type        = string
+  default     = "10.42.0.0/16"
+}
+
+variable "expected_visitors" {
+  description = "As in prod."
+  type        = map(number)
+  default     = { default = 20000 }
+}
+
+variable "datadog" {
+  description = "As in prod. The secret needs a replica in this region. Null: no Datadog."
+  type        = object({ site = string, key_secret_arn = string })
+  default     = null
+}
+
+variable "price_class" {
+  description = "CloudFront's edge locations: PriceClass_All, PriceClass_200, or PriceClass_100 for Europe and North America only."
+  type        = string
+  default     = "PriceClass_All"
+}
+
+variable "deletion_protection" {
+  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/aws.md."
+  type        = bool
+  default     = true
+}
+
+variable "second_region" {
+  description = "For failback: the region to which key rings and webhook receivers are replicated."
+  type        = string
+  default     = null
+}
+
+variable "followed_by" {
+  description = "The standby region that follows the log: its output `follows`. Null: none."
+  type        = object({ peering = string, cidr = string, follower = optional(string) })
+  default     = null
 }

@@ -12,6 +12,29 @@ mock_data "aws_ec2_managed_prefix_list" {
   defaults = { id = "pl-0123456789abcdef0" }
 }
 
+mock_data "aws_availability_zones" {
+  defaults = {
+    names    = ["eu-central-1a", "eu-central-1b", "eu-central-1c", "eu-west-1a", "eu-west-1b", "eu-west-1c"]
+    zone_ids = ["euc1-az2", "euc1-az3", "euc1-az1", "euw1-az1", "euw1-az2", "euw1-az3"]
+  }
+}
+
+mock_data "aws_servicequotas_service_quota" {
+  defaults = { value = 4000 }
+}
+
+mock_data "aws_vpc" {
+  defaults = { cidr_block = "172.16.0.0/16" }
+}
+
+mock_resource "aws_cloudfront_function" {
+  defaults = { arn = "arn:aws:cloudfront::123456789012:function/made-up" }
+}
+
+mock_resource "aws_db_instance_automated_backups_replication" {
+  defaults = { id = "arn:aws:rds:eu-central-1:123456789012:auto-backup:ab-made-up" }
+}
+
 mock_resource "aws_kms_key" {
   defaults = { arn = "arn:aws:kms:eu-central-1:123456789012:key/11111111-2222-3333-4444-555555555555" }
 }
@@ -67,10 +90,6 @@ mock_resource "aws_lb" {
   defaults = { arn = "arn:aws:elasticloadbalancing:eu-central-1:123456789012:loadbalancer/app/made-up/0123456789abcdef", dns_name = "internal-usher.eu-central-1.elb.amazonaws.com", arn_suffix = "app/made-up/0123456789abcdef" }
 }
 
-mock_resource "aws_lb_target_group" {
-  defaults = { arn = "arn:aws:elasticloadbalancing:eu-central-1:123456789012:targetgroup/made-up/0123456789abcdef" }
-}
-
 mock_resource "aws_lb_listener" {
   defaults = { arn = "arn:aws:elasticloadbalancing:eu-central-1:123456789012:listener/app/made-up/0123456789abcdef/0123456789abcdef" }
 }
@@ -121,4 +140,28 @@ mock_resource "aws_codeconnections_connection" {
 
 mock_resource "aws_codeconnections_host" {
   defaults = { arn = "arn:aws:codeconnections:eu-central-1:123456789012:host/made-up/11111111" }
+}
+
+mock_resource "aws_lb_target_group" {
+  defaults = { arn = "arn:aws:elasticloadbalancing:eu-central-1:123456789012:targetgroup/made-up/0123456789abcdef" }
+}
+
+mock_resource "aws_vpc" {
+  defaults = { id = "vpc-0123456789abcdef0" }
+}
+
+# The tests follow these ARNs from the listener's rules to the services.
+override_resource {
+  target = module.usher.module.load_balancer.aws_lb_target_group.role["command"]
+  values = { arn = "arn:aws:elasticloadbalancing:eu-central-1:123456789012:targetgroup/command/0123456789abcdef", arn_suffix = "targetgroup/command/0123456789abcdef" }
+}
+
+override_resource {
+  target = module.usher.module.load_balancer.aws_lb_target_group.role["query"]
+  values = { arn = "arn:aws:elasticloadbalancing:eu-central-1:123456789012:targetgroup/query/0123456789abcdef", arn_suffix = "targetgroup/query/0123456789abcdef" }
+}
+
+override_resource {
+  target = module.usher.module.load_balancer.aws_lb_target_group.role["updates"]
+  values = { arn = "arn:aws:elasticloadbalancing:eu-central-1:123456789012:targetgroup/updates/0123456789abcdef", arn_suffix = "targetgroup/updates/0123456789abcdef" }
 }

@@ -20,11 +20,5 @@ output "database_arn" {
 
 output "log" {
   description = "What `dr` follows."
-  value = {
-    region     = var.region
-    network_id = module.usher.network.id
-    cidr       = local.cidr
-    arn        = module.usher.brokers.arn
-    brokers    = module.usher.brokers.addresses
-  }
+  value       = module.usher.log
 }

@@ -18,9 +18,3 @@ provider "aws" {
     tags = { project = "usher", environment = "prod" }
   }
 }
-
-# DD_API_KEY and DD_APP_KEY are in the environment of whoever applies this. Without Datadog none are needed.
-provider "datadog" {
-  api_url  = var.datadog == null ? null : "https://api.${var.datadog.site}/"
-  validate = var.datadog != null
-}

@@ -54,25 +54,38 @@ variable "alarm_mail" {
 variable "datadog" {
   description = <<-TEXT
     Datadog's site (e.g. datadoghq.eu), the secret with its API key, Slack's workspace and channel, and who is told when
-    it cannot wait. Null: no Datadog.
+    it cannot wait. Set `percentiles` once usher has sent its first metrics. Null: no Datadog.
   TEXT
   type = object({
     site           = string
     key_secret_arn = string
     slack          = object({ account = string, channel = string })
     on_call        = optional(list(string), [])
+    percentiles    = optional(bool, false)
   })
   default = null
 }
 
 variable "second_region" {
-  description = "The region that has the keys of draws and receipts, too. Null: none."
+  description = "The standby region, to which key rings and webhook receivers are replicated. Null: none."
   type        = string
   default     = null
 }
 
 variable "followed_by" {
-  description = "The second region that follows the log: dr's output `follows`. Null: none."
-  type        = object({ peering = string, cidr = string })
+  description = "The standby region that follows the log: its output `follows`. Null: none."
+  type        = object({ peering = string, cidr = string, follower = optional(string) })
   default     = null
+}
+
+variable "deletion_protection" {
+  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/aws.md."
+  type        = bool
+  default     = true
+}
+
+variable "price_class" {
+  description = "CloudFront's edge locations: PriceClass_All, PriceClass_200, or PriceClass_100 for Europe and North America only."
+  type        = string
+  default     = "PriceClass_All"
 }

@@ -16,6 +16,28 @@ variables {
   }
 }
 
+run "with_a_peered_gitlab" {
+  override_resource {
+    target = module.gitlab_network.aws_subnet.this
+    values = { id = "subnet-0123456789abcdef0" }
+  }
+  override_resource {
+    target = module.gitlab_network.aws_security_group.client
+    values = { id = "sg-0123456789abcdef0" }
+  }
+  variables {
+    gitlab = { url = "https://gitlab.example.com" }
+    gitlab_network = {
+      zones = ["eu-central-1a", "eu-central-1b"]
+      peer  = { vpc_id = "vpc-1", route_tables = ["rtb-1"], security_group = "sg-1", private_zone_id = "Z1" }
+      client_vpn = {
+        server_certificate_arn = "arn:aws:acm:eu-central-1:123456789012:certificate/server"
+        client_ca_arn          = "arn:aws:acm:eu-central-1:123456789012:certificate/clients"
+      }
+    }
+  }
+}
+
 run "with_a_gitlab_of_our_own" {
   assert {
     condition     = output.connection != null

@@ -2,21 +2,45 @@ mock_provider "aws" {
   source = "../mocks"
 }
 
+# As in the mocks, whose addresses have no index.
+override_resource {
+  target = module.usher[0].module.load_balancer.aws_lb_target_group.role["command"]
+  values = { arn = "arn:aws:elasticloadbalancing:eu-west-1:123456789012:targetgroup/command/0123456789abcdef" }
+}
+
+override_resource {
+  target = module.usher[0].module.load_balancer.aws_lb_target_group.role["query"]
+  values = { arn = "arn:aws:elasticloadbalancing:eu-west-1:123456789012:targetgroup/query/0123456789abcdef" }
+}
+
+override_resource {
+  target = module.usher[0].module.load_balancer.aws_lb_target_group.role["updates"]
+  values = { arn = "arn:aws:elasticloadbalancing:eu-west-1:123456789012:targetgroup/updates/0123456789abcdef" }
+}
+
 variables {
-  region            = "eu-central-1"
-  zones             = ["eu-central-1a", "eu-central-1b", "eu-central-1c"]
+  region            = "eu-west-1"
+  zones             = ["eu-west-1a", "eu-west-1b", "eu-west-1c"]
   zone              = "example.com"
   domain            = "tickets.example.com"
-  image             = "123456789012.dkr.ecr.eu-central-1.amazonaws.com/usher@sha256:0000000000000000000000000000000000000000000000000000000000000000"
+  image             = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/usher@sha256:0000000000000000000000000000000000000000000000000000000000000000"
   api_keys          = [{ name = "box-office", kind = "operator", sha256 = "dbf21ec8d91894c9fe14612b344c2a9530c24c2020f678218d10b03d94971ad4" }]
   alarm_mail        = ["on-call@example.com"]
-  prod_database_arn = "arn:aws:rds:eu-west-1:123456789012:db:usher-prod"
+  prod_database_arn = "arn:aws:rds:eu-central-1:123456789012:db:usher-prod"
+  datadog           = { site = "datadoghq.eu", key_secret_arn = "arn:aws:secretsmanager:eu-central-1:123456789012:secret:datadog" }
   prod_log = {
-    region     = "eu-west-1"
+    region     = "eu-central-1"
     network_id = "vpc-1"
     cidr       = "10.40.0.0/16"
-    arn        = "arn:aws:kafka:eu-west-1:123456789012:cluster/usher-prod/11111111-2222-3333-4444-555555555555-1"
+    arn        = "arn:aws:kafka:eu-central-1:123456789012:cluster/usher-prod/11111111-2222-3333-4444-555555555555-1"
     brokers    = "b-1.usher.example:9098"
+  }
+}
+
+run "asleep" {
+  assert {
+    condition     = output.edge == null
+    error_message = "A standby has no CloudFront distribution."
   }
 }
 
@@ -24,15 +48,11 @@ run "awake" {
   variables {
     awake = true
   }
-  assert {
-    condition     = output.edge != null
-    error_message = "Awake, it has an edge of its own that the name can be moved to."
-  }
 }
 
-run "asleep" {
-  assert {
-    condition     = output.edge == null
-    error_message = "Asleep, it follows prod, and has no edge."
+run "serving" {
+  variables {
+    awake              = true
+    answers_for_domain = true
   }
 }

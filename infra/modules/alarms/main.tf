@@ -12,10 +12,10 @@ resource "aws_sns_topic_subscription" "mail" {
   endpoint  = each.key
 }
 
-# What usher itself answers with 500 is a fault. 503 with Retry-After is a wait, so this counts only what is too much.
+# Rolls a release back. Event streams are in another target group, and do not count.
 resource "aws_cloudwatch_metric_alarm" "failed_requests" {
   alarm_name          = "${var.name}-failed-requests"
-  alarm_description   = "More than one request of a hundred fails."
+  alarm_description   = "usher answers more than 1% of requests with a 5xx status."
   comparison_operator = "GreaterThanThreshold"
   threshold           = 1
   evaluation_periods  = 3
@@ -32,16 +32,80 @@ resource "aws_cloudwatch_metric_alarm" "failed_requests" {
   }
 
   dynamic "metric_query" {
-    for_each = { failed = "HTTPCode_Target_5XX_Count", asked = "RequestCount" }
+    for_each = local.counts
     content {
-      id = metric_query.key
+      id         = metric_query.key
+      expression = join(" + ", [for role in keys(var.target_groups) : "FILL(${metric_query.key}_${role}, 0)"])
+    }
+  }
+
+  dynamic "metric_query" {
+    for_each = setproduct(keys(local.counts), keys(var.target_groups))
+    content {
+      id = join("_", metric_query.value)
       metric {
         namespace   = "AWS/ApplicationELB"
-        metric_name = metric_query.value
-        dimensions  = { LoadBalancer = var.load_balancer }
+        metric_name = local.counts[metric_query.value[0]]
+        dimensions  = { LoadBalancer = var.load_balancer, TargetGroup = var.target_groups[metric_query.value[1]] }
         period      = 60
         stat        = "Sum"
       }
     }
   }
+}
+
+locals {
+  counts = { failed = "HTTPCode_Target_5XX_Count", asked = "RequestCount" }
+
+  alarms = merge(
+    {
+      load-balancer-errors = {
+        text       = "The load balancer answers with 5xx itself: no instance is registered, or instances do not respond."
+        metric     = ["AWS/ApplicationELB", "HTTPCode_ELB_5XX_Count", "Sum"]
+        dimensions = { LoadBalancer = var.load_balancer }
+        when       = ["GreaterThanThreshold", 10]
+        missing    = "notBreaching"
+      }
+    },
+    # A target group without targets reports nothing, so missing data is an outage.
+    { for role, group in var.target_groups : "${role}-down" => {
+      text       = "No instance of ${role} is healthy."
+      metric     = ["AWS/ApplicationELB", "HealthyHostCount", "Maximum"]
+      dimensions = { LoadBalancer = var.load_balancer, TargetGroup = group }
+      when       = ["LessThanThreshold", 1]
+      missing    = "breaching"
+    } },
+    { for role, group in var.target_groups : "${role}-unhealthy" => {
+      text       = "An instance of ${role} fails its health check. Its log gives the cause."
+      metric     = ["AWS/ApplicationELB", "UnHealthyHostCount", "Minimum"]
+      dimensions = { LoadBalancer = var.load_balancer, TargetGroup = group }
+      when       = ["GreaterThanThreshold", 0]
+      missing    = "notBreaching"
+    } },
+    # A service without running tasks reports nothing.
+    { for role in ["command", "query", "projector", "watch"] : "${role}-cpu" => {
+      text       = "${role} uses more than 80% of its CPU, or is not running."
+      metric     = ["AWS/ECS", "CPUUtilization", "Average"]
+      dimensions = { ClusterName = var.name, ServiceName = role }
+      when       = ["GreaterThanThreshold", 80]
+      missing    = "breaching"
+    } },
+  )
+}
+
+resource "aws_cloudwatch_metric_alarm" "this" {
+  for_each            = local.alarms
+  alarm_name          = "${var.name}-${each.key}"
+  alarm_description   = each.value.text
+  namespace           = each.value.metric[0]
+  metric_name         = each.value.metric[1]
+  statistic           = each.value.metric[2]
+  dimensions          = each.value.dimensions
+  comparison_operator = each.value.when[0]
+  threshold           = each.value.when[1]
+  period              = 60
+  evaluation_periods  = 3
+  treat_missing_data  = each.value.missing
+  alarm_actions       = [aws_sns_topic.this.arn]
+  ok_actions          = [aws_sns_topic.this.arn]
 }

@@ -17,3 +17,8 @@ variable "key_arn" {
   description = "The key that messages are encrypted with."
   type        = string
 }
+
+variable "target_groups" {
+  description = "By role: the name of its target group in metrics."
+  type        = map(string)
+}

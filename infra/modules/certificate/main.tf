@@ -10,8 +10,9 @@ resource "aws_acm_certificate" "this" {
   }
 }
 
-# Certificates for one name in several regions have the same record, so whoever comes second finds it there.
+# All of an account's certificates for one name have the same record.
 resource "aws_route53_record" "proof" {
+  count           = var.owns_dns ? 1 : 0
   zone_id         = var.zone_id
   name            = one(aws_acm_certificate.this.domain_validation_options).resource_record_name
   type            = one(aws_acm_certificate.this.domain_validation_options).resource_record_type
@@ -23,5 +24,10 @@ resource "aws_route53_record" "proof" {
 resource "aws_acm_certificate_validation" "this" {
   region                  = var.region
   certificate_arn         = aws_acm_certificate.this.arn
-  validation_record_fqdns = [aws_route53_record.proof.fqdn]
+  validation_record_fqdns = var.owns_dns ? aws_route53_record.proof[*].fqdn : null
+}
+
+moved {
+  from = aws_route53_record.proof
+  to   = aws_route53_record.proof[0]
 }

@@ -12,3 +12,9 @@ variable "region" {
   description = "Where it is used. CloudFront takes it from us-east-1."
   type        = string
 }
+
+variable "owns_dns" {
+  description = "Whether it manages the domain's DNS records. A standby must not, or it would overwrite and delete prod's."
+  type        = bool
+  default     = true
+}

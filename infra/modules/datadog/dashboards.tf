@@ -16,7 +16,7 @@ locals {
     "tasks" = {
       "Processor of each service, %" = "avg:aws.ecs.service.cpuutilization{${local.cluster}} by {servicename}"
       "Memory of each service, %"    = "avg:aws.ecs.service.memory_utilization{${local.cluster}} by {servicename}"
-      "Memory of each container"     = "avg:ecs.fargate.mem.usage{ecs_cluster:${var.name}} by {ecs_container_name,task_arn}"
+      "Memory of each container"     = "avg:ecs.fargate.mem.usage{ecs_cluster_name:usher-*} by {ecs_container_name,task_arn}"
       "Instances"                    = "max:aws.ecs.service.running{${local.cluster}} by {servicename}"
       "Connections"                  = "sum:usher.connections{${local.env}} by {role}"
       "Connections refused"          = "sum:usher.connections_refused.count{${local.env}} by {role}.as_count()"
@@ -25,11 +25,11 @@ locals {
       "Kafka: processor, %"              = "avg:aws.kafka.cpu_user{${local.kafka}} by {broker_id}"
       "Kafka: disk, %"                   = "max:aws.kafka.kafka_data_logs_disk_used{${local.kafka}} by {broker_id}"
       "Kafka: partitions without a copy" = "sum:aws.kafka.under_replicated_partitions{${local.kafka}}"
-      "Redis: processor, %"              = "max:aws.elasticache.engine_cpuutilization{replication_group:${var.name}}"
-      "Redis: memory, %"                 = "max:aws.elasticache.database_memory_usage_percentage{replication_group:${var.name}}"
-      "Postgres: processor, %"           = "avg:aws.rds.cpuutilization{dbinstanceidentifier:${var.name}}"
-      "Postgres: connections"            = "max:aws.rds.database_connections{dbinstanceidentifier:${var.name}}"
-      "Postgres: disk left"              = "min:aws.rds.free_storage_space{dbinstanceidentifier:${var.name}}"
+      "Redis: processor, %"              = "max:aws.elasticache.engine_cpuutilization{${local.redis}}"
+      "Redis: memory, %"                 = "max:aws.elasticache.database_memory_usage_percentage{${local.redis}}"
+      "Postgres: processor, %"           = "avg:aws.rds.cpuutilization{${local.postgres}}"
+      "Postgres: connections"            = "max:aws.rds.database_connections{${local.postgres}}"
+      "Postgres: disk left"              = "min:aws.rds.free_storage_space{${local.postgres}}"
     }
   }
 }

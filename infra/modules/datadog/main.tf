@@ -29,7 +29,7 @@ resource "datadog_integration_aws_account" "this" {
     }
   }
   aws_regions {
-    include_only = [var.region, "us-east-1"]
+    include_only = distinct(concat(var.regions, ["us-east-1"]))
   }
   metrics_config {
     enabled                   = true
@@ -78,4 +78,13 @@ resource "aws_iam_role_policy" "datadog" {
       Resource = "*"
     }]
   })
+}
+
+# Percentiles are off by default. They are a setting of the metric, so usher has to send it first.
+resource "datadog_metric_tag_configuration" "latency" {
+  count               = var.percentiles ? 1 : 0
+  metric_name         = "usher.http_request_seconds"
+  metric_type         = "distribution"
+  tags                = ["env", "method", "role", "route", "status"]
+  include_percentiles = true
 }

@@ -1,12 +1,28 @@
 # What needs a person, and what to do first. compose/prometheus/rules.yml has the same for Prometheus.
 
 locals {
-  env     = "env:${var.name}"
-  cluster = "clustername:${var.name}"
-  kafka   = "cluster_name:${var.name}"
+  # Every environment but dev, so that the monitors also cover the standby after a failover.
+  env      = "env:usher-*,!env:usher-dev"
+  cluster  = "clustername:usher-*,!clustername:usher-dev"
+  kafka    = "cluster_name:usher-*,!cluster_name:usher-dev"
+  redis    = "replication_group:usher-*,!replication_group:usher-dev"
+  postgres = "dbinstanceidentifier:usher-*,!dbinstanceidentifier:usher-dev"
 
   # `above` or `below` is when it alarms; `page` wakes somebody.
   monitors = {
+    load-balancer-errors = {
+      page  = true
+      query = "sum(last_5m):sum:aws.applicationelb.httpcode_elb_5xx{name:usher-*,!name:usher-dev}.as_count()"
+      above = 30
+      text  = "The load balancer answers with 5xx itself: no instance is registered, or instances do not respond."
+    }
+    queue-stalled = {
+      page    = true
+      query   = "min(last_3m):max:usher.queues_stalled{${local.env}}"
+      above   = 0
+      no_data = true
+      text    = "Visitors are waiting and nobody was admitted for five minutes. No data means that the public address does not answer."
+    }
     view-stands-still = {
       page  = true
       query = "min(last_2m):max:usher.projection_still_seconds{${local.env}} by {projection}"
@@ -93,13 +109,13 @@ locals {
     }
     redis-memory = {
       page  = true
-      query = "avg(last_5m):max:aws.elasticache.database_memory_usage_percentage{replication_group:${var.name}}"
+      query = "avg(last_5m):max:aws.elasticache.database_memory_usage_percentage{${local.redis}}"
       above = 80
       text  = "Redis is 80 % full, and takes nothing more at 100 %: the line's view would stand still. Choose a larger node_type."
     }
     postgres-disk = {
       page  = true
-      query = "min(last_15m):min:aws.rds.free_storage_space{dbinstanceidentifier:${var.name}}"
+      query = "min(last_15m):min:aws.rds.free_storage_space{${local.postgres}}"
       below = 2147483648
       text  = "Postgres has less than 2 GiB left."
     }
@@ -109,29 +125,37 @@ locals {
       below = 30
       text  = "A certificate ends within a month and was not renewed. Is its record still in the zone?"
     }
-    secrets-age = {
+    function-errors = {
       page  = false
-      query = "sum(last_1d):sum:aws.lambda.errors{functionname:${var.name}-rotation}.as_count()"
+      query = "sum(last_1h):sum:aws.lambda.errors{functionname:usher-*,!functionname:usher-dev-*} by {functionname}.as_count()"
       above = 0
-      text  = "Secrets could not be renewed. The old ones go on working; the function's log says what went wrong."
+      text  = "A Lambda function fails: secret rotation, scaling or log forwarding. Its log gives the cause."
     }
   }
 }
 
 resource "datadog_monitor" "this" {
-  for_each = local.monitors
+  for_each = { for name, it in local.monitors : name => it if var.percentiles || !startswith(it.query, "percentile") }
   name     = "${var.name}: ${replace(each.key, "-", " ")}"
   type     = startswith(each.value.query, "percentile") ? "query alert" : "metric alert"
   query    = try("${each.value.query} > ${each.value.above}", "${each.value.query} < ${each.value.below}")
   message  = "${each.value.text} @slack-${var.slack.account}-${var.slack.channel}${each.value.page ? join("", [for who in var.on_call : " @${who}"]) : ""}"
   priority = each.value.page ? 1 : 3
-  tags     = [local.env, "service:usher"]
+  tags     = ["env:${var.name}", "service:usher"]
 
   monitor_thresholds {
     critical = try(each.value.above, each.value.below)
   }
-  # Nothing is measured where nothing happens, and at night in dev.
-  notify_no_data      = false
+  # Datadog polls CloudWatch every ten minutes, so the latest minutes of an `aws.` metric are always empty.
+  evaluation_delay = strcontains(each.value.query, ":aws.") ? 900 : null
+  # Most metrics exist only while something happens.
+  notify_no_data      = try(each.value.no_data, false)
+  no_data_timeframe   = try(each.value.no_data, false) ? 6 : null
   require_full_window = false
   include_tags        = true
+}
+
+moved {
+  from = datadog_monitor.this["secrets-age"]
+  to   = datadog_monitor.this["function-errors"]
 }

@@ -3,9 +3,14 @@ variable "name" {
   type        = string
 }
 
-variable "region" {
-  description = "The region that usher runs in."
-  type        = string
+variable "regions" {
+  description = "The primary and the standby region."
+  type        = list(string)
+}
+
+variable "percentiles" {
+  description = "Whether to enable latency percentiles and their monitor."
+  type        = bool
 }
 
 variable "slack" {

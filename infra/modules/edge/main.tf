@@ -6,10 +6,11 @@ locals {
 }
 
 module "certificate" {
-  source  = "../certificate"
-  domain  = var.domain
-  zone_id = var.zone_id
-  region  = local.global
+  source   = "../certificate"
+  domain   = var.domain
+  zone_id  = var.zone_id
+  region   = local.global
+  owns_dns = var.owns_dns
 }
 
 resource "aws_cloudfront_vpc_origin" "this" {
@@ -32,7 +33,7 @@ resource "aws_cloudfront_cache_policy" "as_usher_says" {
   name        = "${var.name}-as-usher-says"
   min_ttl     = 0
   default_ttl = 0
-  max_ttl     = 86400
+  max_ttl     = 31536000
 
   parameters_in_cache_key_and_forwarded_to_origin {
     enable_accept_encoding_brotli = true
@@ -69,6 +70,12 @@ resource "aws_cloudfront_response_headers_policy" "https" {
       override                   = true
     }
   }
+}
+
+resource "aws_cloudfront_function" "viewer" {
+  name    = "${var.name}-viewer"
+  runtime = "cloudfront-js-2.0"
+  code    = file("${path.module}/viewer.js")
 }
 
 resource "aws_cloudfront_distribution" "this" {
@@ -113,6 +120,11 @@ resource "aws_cloudfront_distribution" "this" {
     origin_request_policy_id   = data.aws_cloudfront_origin_request_policy.all.id
     response_headers_policy_id = aws_cloudfront_response_headers_policy.https.id
     compress                   = true
+
+    function_association {
+      event_type   = "viewer-request"
+      function_arn = aws_cloudfront_function.viewer.arn
+    }
   }
 
   # CloudFront would show an error to everybody for ten seconds. "Not yet" is over sooner.
@@ -138,7 +150,7 @@ resource "aws_cloudfront_distribution" "this" {
 }
 
 resource "aws_route53_record" "this" {
-  for_each = var.answers_for_domain ? toset(["A", "AAAA"]) : toset([])
+  for_each = var.answers_for_domain && var.owns_dns ? toset(["A", "AAAA"]) : toset([])
   zone_id  = var.zone_id
   name     = var.domain
   type     = each.key

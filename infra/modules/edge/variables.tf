@@ -19,9 +19,9 @@ variable "answers_for_domain" {
 }
 
 variable "price_class" {
-  description = "From where visitors are answered: PriceClass_100 is Europe and North America, and costs least."
+  description = "The edge locations to use. PriceClass_100 has only Europe and North America."
   type        = string
-  default     = "PriceClass_100"
+  default     = "PriceClass_All"
   validation {
     condition     = contains(["PriceClass_100", "PriceClass_200", "PriceClass_All"], var.price_class)
     error_message = "There are PriceClass_100, PriceClass_200 and PriceClass_All."
@@ -49,4 +49,10 @@ variable "load_balancer_arn" {
 variable "load_balancer_host" {
   description = "Its name inside the network."
   type        = string
+}
+
+variable "owns_dns" {
+  description = "Whether it manages the domain's DNS records. A standby must not, or it would overwrite and delete prod's."
+  type        = bool
+  default     = true
 }

@@ -18,7 +18,9 @@ resource "aws_lambda_function" "this" {
   kms_key_arn      = var.key_arn
 
   environment {
-    variables = var.environment
+    variables = merge(var.environment, [
+      for datadog in var.datadog[*] : { DATADOG_SITE = datadog.site, DATADOG_KEY = datadog.key_secret_arn }
+    ]...)
   }
 
   logging_config {
@@ -72,6 +74,7 @@ resource "aws_iam_role_policy" "this" {
         Action   = ["ec2:CreateNetworkInterface", "ec2:DescribeNetworkInterfaces", "ec2:DeleteNetworkInterface"]
         Resource = "*"
       }],
+      [for datadog in var.datadog[*] : { Effect = "Allow", Action = ["secretsmanager:GetSecretValue"], Resource = datadog.key_secret_arn }],
       [for rule in jsondecode(var.rights) : merge({ Effect = "Allow" }, rule)],
     )
   })
@@ -121,4 +124,20 @@ resource "aws_iam_role_policy" "schedule" {
       { Effect = "Allow", Action = ["kms:Decrypt"], Resource = var.key_arn },
     ]
   })
+}
+
+resource "aws_cloudwatch_metric_alarm" "errors" {
+  alarm_name          = "${var.name}-errors"
+  alarm_description   = "The function fails. See the log group ${aws_cloudwatch_log_group.this.name}."
+  namespace           = "AWS/Lambda"
+  metric_name         = "Errors"
+  dimensions          = { FunctionName = aws_lambda_function.this.function_name }
+  statistic           = "Sum"
+  period              = 300
+  evaluation_periods  = 1
+  comparison_operator = "GreaterThanThreshold"
+  threshold           = 0
+  treat_missing_data  = "notBreaching"
+  alarm_actions       = var.alarm_topics
+  ok_actions          = var.alarm_topics
 }

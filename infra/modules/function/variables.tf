@@ -52,3 +52,14 @@ variable "key_arn" {
   description = "The key that its settings and logs are encrypted with."
   type        = string
 }
+
+variable "alarm_topics" {
+  description = "SNS topics that are notified when the function fails."
+  type        = list(string)
+}
+
+variable "datadog" {
+  description = "Datadog's site and API key, for a function that sends data there."
+  type        = object({ site = string, key_secret_arn = string })
+  default     = null
+}

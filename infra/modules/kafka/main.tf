@@ -1,6 +1,8 @@
 # The log's brokers. They cannot be stopped, only deleted, and the log with them.
 
 locals {
+  # T3 brokers run only with ZooKeeper. 4.1 has eligible leader replicas (docs/writer.md).
+  kafka_version = startswith(var.instance_type, "kafka.t3.") ? "3.9.x" : "4.1.x.kraft"
   # A record of 16 MiB, and room for its batch, key and headers (docs/writer.md).
   message_max_bytes = 17 * 1024 * 1024
   properties = {
@@ -21,7 +23,7 @@ resource "aws_msk_configuration" "this" {
 
 resource "aws_msk_cluster" "this" {
   cluster_name           = var.name
-  kafka_version          = var.kafka_version
+  kafka_version          = local.kafka_version
   number_of_broker_nodes = 3
   enhanced_monitoring    = "PER_TOPIC_PER_BROKER"
 

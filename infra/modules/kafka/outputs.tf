@@ -7,3 +7,8 @@ output "brokers" {
   description = "Where the brokers are, for clients that sign in by IAM."
   value       = aws_msk_cluster.this.bootstrap_brokers_sasl_iam
 }
+
+output "log_group" {
+  description = "The brokers' CloudWatch log group."
+  value       = aws_cloudwatch_log_group.brokers.name
+}

@@ -3,16 +3,6 @@ variable "name" {
   type        = string
 }
 
-variable "kafka_version" {
-  description = "Kafka's version with KRaft. From 4.1 on, new clusters have eligible leader replicas (docs/writer.md)."
-  type        = string
-  default     = "4.1.x.kraft"
-  validation {
-    condition     = endswith(var.kafka_version, ".kraft")
-    error_message = "Choose a version that ends in .kraft, like 4.1.x.kraft."
-  }
-}
-
 variable "instance_type" {
   description = "What each of the three brokers runs on."
   type        = string

@@ -6,6 +6,9 @@ locals {
     # page was told at the stream's beginning when to come back.
     command = { port = 8081, drain_s = 30 }
     query   = { port = 8082, drain_s = 15 }
+    # The instances of `query` again. A full instance answers event streams with 503, which means "poll instead". A
+    # target group of their own keeps these answers out of the error rate that rolls a release back.
+    updates = { port = 8082, drain_s = 15 }
   }
 }
 
@@ -16,6 +19,8 @@ resource "aws_lb" "this" {
   subnets                    = var.subnets
   security_groups            = [var.security_group]
   drop_invalid_header_fields = true
+  # The header ends with the viewer's address. By default, CloudFront's address would be appended.
+  xff_header_processing_mode = "preserve"
   enable_deletion_protection = var.protected
   # Streams send something every 15 seconds. usher keeps idle connections for longer than this, so that none ends
   # under a request.
@@ -90,6 +95,28 @@ resource "aws_lb_listener_rule" "keys_of_passes" {
   action {
     type             = "forward"
     target_group_arn = aws_lb_target_group.role["command"].arn
+  }
+}
+
+resource "aws_lb_listener_rule" "updates" {
+  listener_arn = aws_lb_listener.https.arn
+  priority     = 25
+
+  condition {
+    path_pattern {
+      values = ["/v1/openings/*/updates"]
+    }
+  }
+
+  condition {
+    http_request_method {
+      values = ["GET"]
+    }
+  }
+
+  action {
+    type             = "forward"
+    target_group_arn = aws_lb_target_group.role["updates"].arn
   }
 }
 

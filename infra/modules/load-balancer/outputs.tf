@@ -15,6 +15,14 @@ output "host" {
 
 output "target_groups" {
   description = "Where instances of each role are registered. Known once there are listeners, which ECS needs."
-  value       = { for role, group in aws_lb_target_group.role : role => group.arn }
-  depends_on  = [aws_lb_listener.https, aws_lb_listener_rule.queries]
+  value = {
+    command = [aws_lb_target_group.role["command"].arn]
+    query   = [aws_lb_target_group.role["query"].arn, aws_lb_target_group.role["updates"].arn]
+  }
+  depends_on = [aws_lb_listener.https, aws_lb_listener_rule.queries, aws_lb_listener_rule.updates]
+}
+
+output "target_group_suffixes" {
+  description = "By role: the name of its main target group in metrics."
+  value       = { for role in ["command", "query"] : role => aws_lb_target_group.role[role].arn_suffix }
 }

@@ -109,4 +109,9 @@ resource "aws_ecs_service" "task" {
 
   # It cannot start before it can reach its files.
   depends_on = [aws_efs_mount_target.this]
+
+  lifecycle {
+    # `infra/release` keeps the follower on the primary's image.
+    ignore_changes = [task_definition]
+  }
 }

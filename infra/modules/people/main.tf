@@ -6,21 +6,20 @@ data "aws_caller_identity" "this" {}
 locals {
   account = data.aws_caller_identity.this.account_id
   prefix  = "${var.region}:${local.account}"
-  # By environment: its services, tasks and logs.
+  # By environment: its services, tasks and logs. Production includes the standby, and its successor after a failback.
   of = {
-    for name in ["dev", "prod"] : name => {
-      services  = "arn:aws:ecs:${local.prefix}:service/usher-${name}/*"
-      tasks     = "arn:aws:ecs:${local.prefix}:task/usher-${name}/*"
-      migrate   = "arn:aws:ecs:${local.prefix}:task-definition/usher-${name}-*:*"
-      logs      = "arn:aws:logs:${local.prefix}:log-group:/usher-${name}/*"
-      roles     = "arn:aws:iam::${local.account}:role/usher-${name}-*"
-      functions = "arn:aws:lambda:${local.prefix}:function:usher-${name}-sleep"
+    for key, names in { dev = ["dev"], prod = ["prod*", "dr*"] } : key => {
+      services              = [for name in names : "arn:aws:ecs:*:${local.account}:service/usher-${name}/*"]
+      tasks                 = [for name in names : "arn:aws:ecs:*:${local.account}:task/usher-${name}/*"]
+      migrate               = [for name in names : "arn:aws:ecs:*:${local.account}:task-definition/usher-${name}-*:*"]
+      logs                  = [for name in names : "arn:aws:logs:*:${local.account}:log-group:/usher-${name}/*"]
+      roles                 = [for name in names : "arn:aws:iam::${local.account}:role/usher-${name}-*"]
     }
   }
 
   # To see how things are. These actions know no resources, or list what there is.
   look = { Action = ["ecs:Describe*", "ecs:List*", "cloudwatch:Describe*", "cloudwatch:Get*", "cloudwatch:List*", "logs:DescribeLogGroups", "kafka:Describe*", "kafka:List*", "elasticache:Describe*", "rds:Describe*", "elasticloadbalancing:Describe*"], Resource = "*" }
-  read = { for name, it in local.of : name => { Action = ["logs:DescribeLogStreams", "logs:FilterLogEvents", "logs:GetLogEvents", "logs:StartQuery", "logs:GetQueryResults", "logs:StopQuery"], Resource = [it.logs, "${it.logs}:*"] } }
+  read = { for name, it in local.of : name => { Action = ["logs:DescribeLogStreams", "logs:FilterLogEvents", "logs:GetLogEvents", "logs:StartQuery", "logs:GetQueryResults", "logs:StopQuery"], Resource = it.logs } }
   release = {
     for name, it in local.of : name => [
       { Action = ["ecs:UpdateService"], Resource = it.services },
@@ -34,15 +33,15 @@ locals {
 
   groups = {
     # Works with dev: logs, releases, waking it at night.
-    developer = concat([local.look, local.read.dev, { Action = ["lambda:InvokeFunction"], Resource = local.of.dev.functions }], local.release.dev)
+    developer = concat([local.look, local.read.dev, { Action = ["lambda:InvokeFunction"], Resource = "arn:aws:lambda:${local.prefix}:function:usher-dev-sleep" }], local.release.dev)
     # Runs openings in prod. Cannot delete anything or read secrets.
     operator = concat([local.look, local.read.prod], local.release.prod)
     # Sees how all is set up and what was done, and changes nothing.
     auditor = [local.look, local.read.prod, { Action = ["cloudtrail:LookupEvents", "iam:Get*", "iam:List*", "ec2:Describe*", "wafv2:Get*", "wafv2:List*", "kms:Describe*", "kms:List*", "secretsmanager:ListSecrets", "config:Describe*"], Resource = "*" }]
-    # Asks the database as usher_analyst, which reads the views of analytics and nothing else, from a shell in the browser
+    # Asks the database as usher_analyst_iam, which reads the views of analytics and nothing else, from a shell in the browser
     # that is connected with the network.
     analyst = [
-      { Action = ["rds-db:connect"], Resource = "arn:aws:rds-db:${local.prefix}:dbuser:*/usher_analyst" },
+      { Action = ["rds-db:connect"], Resource = "arn:aws:rds-db:*:${local.account}:dbuser:*/usher_analyst_iam" },
       # These actions know no resources, and the last ones only CloudShell may do for them.
       { Action = ["cloudshell:CreateEnvironment", "cloudshell:CreateSession", "cloudshell:DeleteEnvironment", "cloudshell:DescribeEnvironments", "cloudshell:GetEnvironmentStatus", "cloudshell:PutCredentials", "cloudshell:StartEnvironment", "ec2:DescribeVpcs", "ec2:DescribeSubnets", "ec2:DescribeSecurityGroups"], Resource = "*" },
       {

@@ -23,14 +23,17 @@ locals {
       },
     ]
     release = [
-      { Action = ["ecs:DescribeServices", "ecs:UpdateService"], Resource = "arn:aws:ecs:${var.region}:${local.account}:service/usher-*/*" },
+      # In any region, for the standby's log follower.
+      { Action = ["ecs:DescribeServices", "ecs:UpdateService"], Resource = "arn:aws:ecs:*:${local.account}:service/usher-*/*" },
+      { Action = ["ecs:DescribeClusters"], Resource = "arn:aws:ecs:${var.region}:${local.account}:cluster/usher-*" },
+      { Action = ["lambda:InvokeFunction"], Resource = "arn:aws:lambda:${var.region}:${local.account}:function:usher-dev-sleep" },
       { Action = ["ecs:RunTask"], Resource = "arn:aws:ecs:${var.region}:${local.account}:task-definition/usher-*-migrate:*" },
       { Action = ["ecs:DescribeTasks"], Resource = "arn:aws:ecs:${var.region}:${local.account}:task/usher-*/*" },
       # These actions know no resources.
       { Action = ["ecs:DescribeTaskDefinition", "ecs:RegisterTaskDefinition"], Resource = "*" },
       {
         Action    = ["iam:PassRole"]
-        Resource  = ["arn:aws:iam::${local.account}:role/usher-dev-*", "arn:aws:iam::${local.account}:role/usher-prod-*"]
+        Resource  = [for name in ["dev", "prod*", "dr-log"] : "arn:aws:iam::${local.account}:role/usher-${name}-*"]
         Condition = { StringEquals = { "iam:PassedToService" = "ecs-tasks.amazonaws.com" } }
       },
     ]

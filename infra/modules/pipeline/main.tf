@@ -11,9 +11,9 @@ locals {
   stages = [
     { name = "check", project = "check", environment = {} },
     { name = "image", project = "image", environment = { REPOSITORY = var.repository.url } },
-    { name = "dev", project = "release", environment = { CLUSTER = "usher-dev", IMAGE = "#{image.IMAGE}" } },
+    { name = "dev", project = "release", environment = { CLUSTER = "usher-dev", OPTIONS = "--wake", IMAGE = "#{image.IMAGE}" } },
     { name = "approval", project = null, environment = {} },
-    { name = "prod", project = "release", environment = { CLUSTER = "usher-prod", IMAGE = "#{image.IMAGE}" } },
+    { name = "prod", project = "release", environment = { CLUSTER = var.production, IMAGE = "#{image.IMAGE}" } },
   ]
 }
 

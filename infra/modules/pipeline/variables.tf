@@ -38,3 +38,8 @@ variable "key_arn" {
   description = "The key that all is encrypted with."
   type        = string
 }
+
+variable "production" {
+  description = "The cluster of the last stage."
+  type        = string
+}

@@ -1,5 +1,9 @@
 # The seats' views, and the schemas that no log restores: usher_staff, usher_subjects and usher_webhooks.
 
+locals {
+  is_new = var.restore_from == null
+}
+
 resource "aws_db_subnet_group" "this" {
   name       = var.name
   subnet_ids = var.subnets
@@ -23,19 +27,27 @@ resource "aws_db_parameter_group" "this" {
 resource "aws_db_instance" "this" {
   identifier     = var.name
   instance_class = var.instance_class
-  # A copy has these from what it follows.
-  engine                      = var.copy_of == null ? "postgres" : null
-  engine_version              = var.copy_of == null ? "17" : null
-  db_name                     = var.copy_of == null ? "usher" : null
-  username                    = var.copy_of == null ? "postgres" : null
-  manage_master_user_password = var.copy_of == null ? true : null
-  replicate_source_db         = var.copy_of
+  # A restored database inherits these from its backup.
+  engine            = "postgres"
+  engine_version    = local.is_new ? "17" : null
+  db_name           = local.is_new ? "usher" : null
+  username          = local.is_new ? "postgres" : null
+  allocated_storage = local.is_new ? var.storage_gb : null
+  kms_key_id        = local.is_new ? var.key_arn : null
 
-  allocated_storage     = var.copy_of == null ? var.storage_gb : null
-  max_allocated_storage = var.storage_gb * 10
-  storage_type          = "gp3"
-  storage_encrypted     = true
-  kms_key_id            = var.key_arn
+  # After a restore, this replaces the source's password with a new one that is stored in this region.
+  manage_master_user_password = true
+  max_allocated_storage       = var.storage_gb * 10
+  storage_type                = "gp3"
+  storage_encrypted           = true
+
+  dynamic "restore_to_point_in_time" {
+    for_each = var.restore_from[*]
+    content {
+      source_db_instance_automated_backups_arn = restore_to_point_in_time.value.backups_arn
+      use_latest_restorable_time               = true
+    }
+  }
 
   multi_az               = var.standby
   db_subnet_group_name   = aws_db_subnet_group.this.name
@@ -48,7 +60,7 @@ resource "aws_db_instance" "this" {
 
   backup_retention_period    = var.backup_days
   copy_tags_to_snapshot      = true
-  deletion_protection        = var.protected
+  deletion_protection        = var.deletion_protection
   skip_final_snapshot        = !var.protected
   final_snapshot_identifier  = "${var.name}-last"
   delete_automated_backups   = !var.protected
@@ -57,4 +69,9 @@ resource "aws_db_instance" "this" {
   performance_insights_enabled    = true
   performance_insights_kms_key_id = var.key_arn
   enabled_cloudwatch_logs_exports = ["postgresql"]
+
+  lifecycle {
+    # The backup is needed once, and may be deleted afterwards.
+    ignore_changes = [restore_to_point_in_time]
+  }
 }

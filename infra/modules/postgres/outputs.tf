@@ -22,3 +22,8 @@ output "admin_secret_arn" {
   description = "Where RDS keeps the administrator's password, which it rotates itself."
   value       = one(aws_db_instance.this.master_user_secret[*].secret_arn)
 }
+
+output "log_group" {
+  description = "The CloudWatch log group that RDS creates."
+  value       = "/aws/rds/instance/${aws_db_instance.this.identifier}/postgresql"
+}

@@ -32,13 +32,13 @@ variable "backup_days" {
 }
 
 variable "protected" {
-  description = "Whether it refuses to be deleted, and leaves a last snapshot."
+  description = "Whether a final snapshot and the automated backups outlive it."
   type        = bool
 }
 
-variable "copy_of" {
-  description = "The database, in another region, that this one follows and may take the place of. Null: it is its own."
-  type        = string
+variable "restore_from" {
+  description = "Replicated automated backups to create the database from. Null: an empty database."
+  type        = object({ backups_arn = string })
   default     = null
 }
 
@@ -55,4 +55,9 @@ variable "security_group" {
 variable "key_arn" {
   description = "The key that it is encrypted with."
   type        = string
+}
+
+variable "deletion_protection" {
+  description = "Whether RDS refuses to delete it."
+  type        = bool
 }

@@ -35,6 +35,19 @@ resource "aws_elasticache_replication_group" "this" {
   transit_encryption_enabled = true
   transit_encryption_mode    = "required"
   apply_immediately          = true
+
+  log_delivery_configuration {
+    destination      = aws_cloudwatch_log_group.engine.name
+    destination_type = "cloudwatch-logs"
+    log_format       = "json"
+    log_type         = "engine-log"
+  }
+}
+
+resource "aws_cloudwatch_log_group" "engine" {
+  name              = "/${var.name}/redis"
+  retention_in_days = 30
+  kms_key_id        = var.key_arn
 }
 
 # Each role signs in as itself, and may do what it does. Users begin with IAM, which usher does not use; the function
@@ -47,6 +60,12 @@ resource "aws_elasticache_user" "role" {
   access_string = each.value
   authentication_mode {
     type = "iam"
+  }
+
+  timeouts {
+    create = "15m"
+    update = "15m"
+    delete = "15m"
   }
 
   lifecycle {

@@ -2,6 +2,8 @@
 
 locals {
   name = "usher-${var.environment}"
+  # A standby is created stopped, and `infra/failover` starts it after the restore.
+  is_standby = var.restore_from != null
   # The second region has one before it has an usher.
   network = one(concat(var.network[*], module.network[*]))
 
@@ -58,16 +60,18 @@ module "redis" {
 }
 
 module "postgres" {
-  source         = "../postgres"
-  name           = local.name
-  instance_class = var.postgres.instance_class
-  storage_gb     = var.postgres.storage_gb
-  standby        = var.postgres.standby
-  backup_days    = var.postgres.backup_days
-  protected      = var.protected
-  subnets        = local.network.data_subnets
-  security_group = module.firewall.groups["postgres"]
-  key_arn        = module.key.arn
+  source              = "../postgres"
+  name                = local.name
+  instance_class      = var.postgres.instance_class
+  storage_gb          = var.postgres.storage_gb
+  standby             = var.postgres.standby
+  restore_from        = var.restore_from
+  backup_days         = var.postgres.backup_days
+  protected           = var.protected
+  deletion_protection = var.protected && var.deletion_protection
+  subnets             = local.network.data_subnets
+  security_group      = module.firewall.groups["postgres"]
+  key_arn             = module.key.arn
 }
 
 module "secrets" {
@@ -77,16 +81,18 @@ module "secrets" {
   postgres        = { host = module.postgres.host, admin_secret_arn = module.postgres.admin_secret_arn }
   redis_user_arns = module.redis.user_arns
   second_region   = var.second_region
+  alarm_topics    = [module.alarms.topic]
   network         = { subnets = local.network.private_subnets, security_group = module.firewall.groups["rotation"] }
   protected       = var.protected
   key_arn         = module.key.arn
 }
 
 module "certificate" {
-  source  = "../certificate"
-  domain  = var.domain
-  zone_id = var.zone_id
-  region  = var.region
+  source   = "../certificate"
+  domain   = var.domain
+  zone_id  = var.zone_id
+  region   = var.region
+  owns_dns = !local.is_standby
 }
 
 module "load_balancer" {
@@ -96,7 +102,7 @@ module "load_balancer" {
   subnets         = local.network.private_subnets
   security_group  = module.firewall.groups["load-balancer"]
   certificate_arn = module.certificate.arn
-  protected       = var.protected
+  protected       = var.protected && var.deletion_protection
 }
 
 module "edge" {
@@ -105,6 +111,8 @@ module "edge" {
   domain             = var.domain
   zone_id            = var.zone_id
   answers_for_domain = var.answers_for_domain
+  owns_dns           = !local.is_standby
+  price_class        = var.price_class
   load_balancer_arn  = module.load_balancer.arn
   load_balancer_host = module.load_balancer.host
 }
@@ -114,6 +122,7 @@ module "alarms" {
   name          = local.name
   mail          = var.alarm_mail
   load_balancer = module.load_balancer.arn_suffix
+  target_groups = module.load_balancer.target_group_suffixes
   key_arn       = module.key.arn
 }
 
@@ -125,6 +134,9 @@ module "services" {
   repository_arn  = var.repository_arn
   architecture    = var.architecture
   sizes           = var.sizes
+  start           = !local.is_standby
+  standby         = try(var.followed_by.follower, null)
+  cidr            = var.cidr
   domain          = var.domain
   settings        = var.settings
   api_keys        = var.api_keys
@@ -140,11 +152,16 @@ module "services" {
   datadog         = var.datadog
 }
 
+# Scaling would start a standby's services before its log is restored.
 module "scaling" {
   source       = "../scaling"
+  count        = var.answers_for_domain ? 1 : 0
   name         = local.name
   domain       = var.domain
   cluster      = module.services.cluster
+  cluster_arn  = module.services.cluster_arn
+  services     = module.services.services
+  datadog      = var.datadog
   expected     = var.expected_visitors
   alarm_topics = [module.alarms.topic]
   key_arn      = module.key.arn
@@ -154,4 +171,35 @@ module "scaling" {
     # Each instance has room for 10,000 who listen. Others ask now and then, and CloudFront answers most of them.
     query = { least = var.sizes.query.count, most = var.most_instances.query, visitors_each = 50000 }
   }
+}
+
+moved {
+  from = module.scaling
+  to   = module.scaling[0]
+}
+
+module "server_logs" {
+  source       = "../server-logs"
+  count        = var.datadog == null ? 0 : 1
+  name         = local.name
+  log_groups   = { kafka = module.kafka.log_group, redis = module.redis.log_group, postgresql = module.postgres.log_group }
+  datadog      = var.datadog
+  alarm_topics = [module.alarms.topic]
+  key_arn      = module.key.arn
+}
+
+module "followed" {
+  source  = "../followed"
+  count   = var.followed_by == null ? 0 : 1
+  by      = var.followed_by
+  brokers = { route_table = local.network.data_route_table, security_group = module.firewall.groups["kafka"] }
+}
+
+module "guard" {
+  source = "../guard"
+  count  = var.protected && var.deletion_protection ? 1 : 0
+  ids = concat(
+    [module.kafka.arn, module.postgres.arn, module.key.arn],
+    [for ring in ["draw", "pass", "receipt"] : module.secrets.by_role.command[ring]],
+  )
 }

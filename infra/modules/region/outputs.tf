@@ -13,11 +13,6 @@ output "exit_addresses" {
   value       = local.network.exit_addresses
 }
 
-output "network" {
-  description = "What others need to connect with this network."
-  value       = { id = local.network.id, private_subnets = local.network.private_subnets, data_route_table = local.network.data_route_table, private_route_tables = local.network.private_route_tables }
-}
-
 output "cluster" {
   description = "The cluster that the services are in."
   value       = { name = module.services.cluster, arn = module.services.cluster_arn }
@@ -41,4 +36,24 @@ output "secrets" {
 output "key_arn" {
   description = "The key that all is encrypted with."
   value       = module.key.arn
+}
+
+output "counts" {
+  description = "By role: the minimum instance count."
+  value       = module.services.counts
+}
+
+output "scaling_rights" {
+  description = "The IAM statements for scaling the services."
+  value       = one(module.scaling[*].rights)
+}
+
+output "alarm_topic" {
+  description = "The SNS topic for alarms."
+  value       = module.alarms.topic
+}
+
+output "log" {
+  description = "What a standby region follows."
+  value       = { name = local.name, region = var.region, network_id = local.network.id, cidr = var.cidr, arn = module.kafka.arn, brokers = module.kafka.brokers }
 }

@@ -135,7 +135,31 @@ variable "datadog" {
 }
 
 variable "second_region" {
-  description = "The region that has the keys of draws and receipts, too. Null: none."
+  description = "The standby region, to which key rings and webhook receivers are replicated. Null: none."
   type        = string
+  default     = null
+}
+
+variable "deletion_protection" {
+  description = "Whether deleting the log, its backups and the keys is refused. See Teardown in docs/aws.md."
+  type        = bool
+  default     = true
+}
+
+variable "price_class" {
+  description = "CloudFront's edge locations: PriceClass_All, PriceClass_200, or PriceClass_100 for Europe and North America only."
+  type        = string
+  default     = "PriceClass_All"
+}
+
+variable "followed_by" {
+  description = "The standby region that follows the log: its output `follows`. Null: none."
+  type        = object({ peering = string, cidr = string, follower = optional(string) })
+  default     = null
+}
+
+variable "restore_from" {
+  description = "For a standby: the primary's replicated database backups."
+  type        = object({ backups_arn = string })
   default     = null
 }

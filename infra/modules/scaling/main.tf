@@ -3,7 +3,7 @@
 resource "aws_appautoscaling_target" "role" {
   for_each           = var.limits
   service_namespace  = "ecs"
-  resource_id        = "service/${var.cluster}/${each.key}"
+  resource_id        = "service/${var.cluster}/${var.services[each.key]}"
   scalable_dimension = "ecs:service:DesiredCount"
   min_capacity       = each.value.least
   max_capacity       = each.value.most
@@ -33,13 +33,25 @@ resource "aws_appautoscaling_policy" "processor" {
   }
 }
 
+locals {
+  # RegisterScalableTarget checks that its caller has the ECS and CloudWatch permissions that scaling uses.
+  rights = [
+    { Action = ["application-autoscaling:RegisterScalableTarget"], Resource = [for target in aws_appautoscaling_target.role : target.arn] },
+    { Action = ["ecs:DescribeServices", "ecs:UpdateService"], Resource = ["${replace(var.cluster_arn, ":cluster/", ":service/")}/*"] },
+    # The check uses alarm names of its own.
+    { Action = ["application-autoscaling:DescribeScalableTargets", "cloudwatch:DeleteAlarms", "cloudwatch:DescribeAlarms", "cloudwatch:PutMetricAlarm"], Resource = ["*"] },
+  ]
+}
+
 module "ahead" {
-  source      = "../function"
-  name        = "${var.name}-ahead"
-  description = "Has instances ready before an opening opens, and for as long as people wait"
-  file        = "ahead"
-  key_arn     = var.key_arn
-  schedules   = { each-minute = { at = "rate(1 minute)", input = {} } }
+  source       = "../function"
+  name         = "${var.name}-ahead"
+  description  = "Has instances ready before an opening opens, and for as long as people wait"
+  file         = "ahead"
+  key_arn      = var.key_arn
+  alarm_topics = var.alarm_topics
+  datadog      = var.datadog
+  schedules    = { each-minute = { at = "rate(1 minute)", input = {} } }
   environment = {
     OPENINGS = "https://${var.domain}/v1/openings"
     CLUSTER  = var.cluster
@@ -47,29 +59,22 @@ module "ahead" {
     EXPECTED = jsonencode(var.expected)
     NAME     = var.name
   }
-  rights = jsonencode([
-    {
-      Action   = ["application-autoscaling:RegisterScalableTarget"]
-      Resource = [for target in aws_appautoscaling_target.role : target.arn]
-    },
-    # This action knows no resources.
-    { Action = ["application-autoscaling:DescribeScalableTargets"], Resource = "*" },
-  ])
+  rights = jsonencode(local.rights)
 }
 
 # The function says of each minute how many lines stand still though people wait and nothing is paused.
 resource "aws_cloudwatch_metric_alarm" "line_stands_still" {
   alarm_name          = "${var.name}-line-stands-still"
-  alarm_description   = "People wait, and for five minutes nobody was let in. See whether visits end and command is ready."
+  alarm_description   = "Visitors are waiting and nobody was admitted for five minutes, or the public address does not answer."
   namespace           = "usher"
   metric_name         = "LinesThatStandStill"
   dimensions          = { Environment = var.name }
   statistic           = "Maximum"
   period              = 60
-  evaluation_periods  = 2
+  evaluation_periods  = 3
   comparison_operator = "GreaterThanThreshold"
   threshold           = 0
-  treat_missing_data  = "notBreaching"
+  treat_missing_data  = "breaching"
   alarm_actions       = var.alarm_topics
   ok_actions          = var.alarm_topics
 }

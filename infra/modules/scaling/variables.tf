@@ -40,3 +40,19 @@ variable "key_arn" {
   description = "The key that the function's settings are encrypted with."
   type        = string
 }
+
+variable "cluster_arn" {
+  description = "The cluster's ARN."
+  type        = string
+}
+
+variable "services" {
+  description = "The ECS services' names by role. A scaling target needs its service to exist."
+  type        = map(string)
+}
+
+variable "datadog" {
+  description = "Datadog's site and API key. Null: no Datadog."
+  type        = object({ site = string, key_secret_arn = string })
+  default     = null
+}

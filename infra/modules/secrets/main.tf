@@ -20,10 +20,9 @@ resource "aws_secretsmanager_secret" "this" {
   kms_key_id              = var.key_arn
   recovery_window_in_days = var.protected ? 30 : 0
 
-  # Openings that wait for their draw need the key that they were scheduled with, wherever they go on.
-  # Sold tickets need the key that signed their QR codes.
+  # A failover needs the key rings and the webhook receivers. Passwords belong to this region's servers.
   dynamic "replica" {
-    for_each = contains(["draw", "receipt"], each.value.kind) ? var.second_region[*] : []
+    for_each = contains(["postgres", "redis"], each.value.kind) ? [] : var.second_region[*]
     content {
       region = replica.value
     }
@@ -31,13 +30,14 @@ resource "aws_secretsmanager_secret" "this" {
 }
 
 module "rotation" {
-  source      = "../function"
-  name        = "${var.name}-rotation"
-  description = "Makes new passwords and keys, and has the servers take them"
-  file        = "rotation"
-  timeout_s   = 120
-  key_arn     = var.key_arn
-  network     = var.network
+  source       = "../function"
+  name         = "${var.name}-rotation"
+  description  = "Makes new passwords and keys, and has the servers take them"
+  file         = "rotation"
+  timeout_s    = 900
+  key_arn      = var.key_arn
+  alarm_topics = var.alarm_topics
+  network      = var.network
   environment = {
     NAME           = var.name
     POSTGRES_HOST  = var.postgres.host

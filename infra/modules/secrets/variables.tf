@@ -40,7 +40,12 @@ variable "key_arn" {
 }
 
 variable "second_region" {
-  description = "The region that has the keys of draws and receipts, too. Null: none."
+  description = "The standby region, to which key rings and webhook receivers are replicated. Null: none."
   type        = string
   default     = null
+}
+
+variable "alarm_topics" {
+  description = "SNS topics that are notified when a rotation fails."
+  type        = list(string)
 }

@@ -5,7 +5,7 @@ locals {
     for role, port in { command = 8081, query = 8082, projector = 8083, watch = 8084, migrate = null } : role => {
       port                      = port
       size                      = var.sizes[role]
-      target_group              = lookup(var.target_groups, role, null)
+      target_groups             = lookup(var.target_groups, role, [])
     }
   }
 

@@ -2,6 +2,8 @@
 
 resource "aws_ecs_cluster" "this" {
   name = var.name
+  # `infra/release` updates the standby's log follower first.
+  tags = { for standby in var.standby[*] : "standby" => standby }
   setting {
     name  = "containerInsights"
     value = "disabled"
@@ -42,7 +44,7 @@ resource "aws_ecs_service" "role" {
   name            = each.key
   cluster         = aws_ecs_cluster.this.id
   task_definition = aws_ecs_task_definition.role[each.key].arn
-  desired_count   = each.value.size.count
+  desired_count   = var.start ? each.value.size.count : 0
   launch_type     = "FARGATE"
   propagate_tags  = "SERVICE"
 
@@ -50,7 +52,7 @@ resource "aws_ecs_service" "role" {
   deployment_minimum_healthy_percent = 100
   deployment_maximum_percent         = 200
   # An instance of `command` begins with the whole log, at about a million events a second.
-  health_check_grace_period_seconds = each.value.target_group == null ? null : 900
+  health_check_grace_period_seconds = length(each.value.target_groups) == 0 ? null : 900
 
   deployment_circuit_breaker {
     enable   = true
@@ -58,7 +60,7 @@ resource "aws_ecs_service" "role" {
   }
 
   dynamic "alarms" {
-    for_each = each.value.target_group == null ? [] : [var.rollback_alarms]
+    for_each = length(each.value.target_groups) == 0 ? [] : [var.rollback_alarms]
     content {
       alarm_names = alarms.value
       enable      = true
@@ -73,7 +75,7 @@ resource "aws_ecs_service" "role" {
   }
 
   dynamic "load_balancer" {
-    for_each = each.value.target_group == null ? [] : [each.value.target_group]
+    for_each = each.value.target_groups
     content {
       target_group_arn = load_balancer.value
       container_name   = "usher"

@@ -17,3 +17,8 @@ output "task_roles" {
   description = "What tasks are in AWS, by role; `start` is what starts them."
   value       = merge({ for role, it in aws_iam_role.task : role => it.arn }, { start = aws_iam_role.execution.arn })
 }
+
+output "counts" {
+  description = "By role: the minimum instance count."
+  value       = { for role, it in local.roles : role => it.size.count }
+}

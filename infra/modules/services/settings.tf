@@ -28,8 +28,10 @@ locals {
           # The agent beside it.
           USHER_TRACE__OTLP_ENDPOINT = var.datadog == null || it.port == null ? null : "http://127.0.0.1:4318"
           USHER_HTTP__LISTEN         = it.port == null ? null : "0.0.0.0:${it.port}"
+          # The load balancer and the other instances.
+          USHER_LIMITS__TRUSTED_PROXIES = role == "command" ? jsonencode([var.cidr]) : null
           # The load balancer may hear of an end only when it has begun.
-          USHER_HTTP__SHUTDOWN_DELAY_S = it.target_group == null ? null : "10"
+          USHER_HTTP__SHUTDOWN_DELAY_S = length(it.target_groups) == 0 ? null : "10"
           USHER_AUTH__KEYS             = contains(["watch", "migrate"], role) ? null : "[${local.api_keys}]"
 
           USHER_KAFKA__BROKERS   = role == "query" ? null : var.servers.kafka

@@ -92,7 +92,7 @@ variable "security_groups" {
 
 variable "target_groups" {
   description = "By role, where the load balancer knows its instances."
-  type        = map(string)
+  type        = map(list(string))
 }
 
 variable "rollback_alarms" {
@@ -119,4 +119,21 @@ variable "datadog" {
     logs_image     = optional(string, "public.ecr.aws/aws-observability/aws-for-fluent-bit:stable")
   })
   default = null
+}
+
+variable "cidr" {
+  description = "The network's address range."
+  type        = string
+}
+
+variable "start" {
+  description = "Whether the services start when they are created."
+  type        = bool
+  default     = true
+}
+
+variable "standby" {
+  description = "The standby's log follower, as REGION/CLUSTER. Null: none."
+  type        = string
+  default     = null
 }

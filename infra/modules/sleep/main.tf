@@ -16,10 +16,8 @@ module "sleep" {
     COUNTS   = jsonencode(var.counts)
     DATABASE = var.database.identifier
   }
-  rights = jsonencode([
-    { Action = ["ecs:UpdateService"], Resource = [for role in keys(var.counts) : "${replace(var.cluster_arn, ":cluster/", ":service/")}/${role}"] },
-    { Action = ["rds:StartDBInstance", "rds:StopDBInstance", "rds:DescribeDBInstances"], Resource = var.database.arn },
-    # Only services of this cluster can be named, and these actions know no resources.
-    { Action = ["application-autoscaling:DescribeScalableTargets", "application-autoscaling:RegisterScalableTarget"], Resource = "*" },
-  ])
+  rights = jsonencode(concat(var.scaling_rights, [
+    { Action = ["rds:StartDBInstance", "rds:StopDBInstance", "rds:DescribeDBInstances"], Resource = [var.database.arn] },
+  ]))
+  alarm_topics = var.alarm_topics
 }

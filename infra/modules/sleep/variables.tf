@@ -8,9 +8,14 @@ variable "cluster" {
   type        = string
 }
 
-variable "cluster_arn" {
-  description = "The cluster."
-  type        = string
+variable "scaling_rights" {
+  description = "The IAM statements for scaling the cluster's services."
+  type        = list(object({ Action = list(string), Resource = list(string) }))
+}
+
+variable "alarm_topics" {
+  description = "SNS topics that are notified when the function fails."
+  type        = list(string)
 }
 
 variable "counts" {

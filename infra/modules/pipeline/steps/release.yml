@@ -6,4 +6,4 @@ phases:
       - pip install --quiet boto3
   build:
     commands:
-      - infra/release "$CLUSTER" --image "$IMAGE"
+      - infra/release "$CLUSTER" --image "$IMAGE" $OPTIONS

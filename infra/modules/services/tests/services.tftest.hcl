@@ -10,6 +10,7 @@ variables {
   architecture    = "X86_64"
   domain          = "tickets.example.com"
   settings        = {}
+  cidr            = "10.40.0.0/16"
   api_keys        = []
   servers         = { kafka = "kafka", redis = "redis", postgres = "postgres" }
   kafka_arn       = "arn:aws:kafka:eu-central-1:123456789012:cluster/usher/1"

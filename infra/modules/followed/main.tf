@@ -1,0 +1,32 @@
+# Lets a standby region read the log: the only way into this network from another one, and only to the brokers.
+
+variable "by" {
+  description = "The standby's peering connection and address range."
+  type        = object({ peering = string, cidr = string })
+}
+
+variable "brokers" {
+  description = "The brokers' route table and security group."
+  type        = object({ route_table = string, security_group = string })
+}
+
+resource "aws_vpc_peering_connection_accepter" "this" {
+  vpc_peering_connection_id = var.by.peering
+  auto_accept               = true
+  tags                      = { Name = "usher-dr" }
+}
+
+resource "aws_route" "this" {
+  route_table_id            = var.brokers.route_table
+  destination_cidr_block    = var.by.cidr
+  vpc_peering_connection_id = aws_vpc_peering_connection_accepter.this.id
+}
+
+resource "aws_vpc_security_group_ingress_rule" "this" {
+  security_group_id = var.brokers.security_group
+  description       = "from the second region: the log is followed"
+  ip_protocol       = "tcp"
+  from_port         = 9098
+  to_port           = 9098
+  cidr_ipv4         = var.by.cidr
+}
