@@ -14,6 +14,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any, TypedDict
 
 import boto3
+import datadog
 
 AHEAD = timedelta(minutes=15)
 # Those who are expected come around the opening's time. From then on those count who came.
@@ -34,19 +35,14 @@ class Limit(TypedDict):
 
 
 def handler(_event: object, _context: object) -> dict[str, int]:
-    """Sets the fewest instances of each role, and answers with them."""
-    try:
-        openings = list(_openings(os.environ["OPENINGS"]))
-    except OSError as error:
-        # It sleeps, or it is in trouble: neither is a reason for fewer instances.
-        log.warning("the openings cannot be read, and all stays as it is: %s", error)
-        return {}
+    """Sets and returns each role's minimum. If usher does not answer, nothing changes and the error raises an alarm."""
+    openings = list(_openings(os.environ["OPENINGS"]))
     now = datetime.now(UTC)
     crowd = sum(visitors(opening, json.loads(os.environ["EXPECTED"]), now) for opening in openings)
-    _tell(crowd, sum(stands_still(opening) for opening in openings), now)
     limits: dict[str, Limit] = json.loads(os.environ["LIMITS"])
     wanted = {role: instances(crowd, limit) for role, limit in limits.items()}
     _set(os.environ["CLUSTER"], wanted)
+    _tell(crowd, sum(stands_still(opening) for opening in openings), now)
     return wanted
 
 
@@ -108,3 +104,7 @@ def _tell(crowd: int, still: int, now: datetime) -> None:
     about = {"Namespace": "usher", "Dimensions": [["Environment"]], "Metrics": metrics}
     said = {"_aws": {"Timestamp": int(now.timestamp() * 1000), "CloudWatchMetrics": [about]}}
     print(json.dumps({**said, "Environment": os.environ["NAME"], **names}))
+    if "DATADOG_SITE" in os.environ:
+        point = {"timestamp": int(now.timestamp()), "value": still}
+        series = {"metric": "usher.queues_stalled", "points": [point], "tags": [f"env:{os.environ['NAME']}"]}
+        datadog.send("api", "series", {"series": [series]})

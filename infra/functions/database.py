@@ -92,10 +92,24 @@ def _set_rights(connection: Connection) -> None:
 
 
 def _let_analyst_sign_in_by_iam(connection: Connection) -> None:
-    """`usher migrate --analyst` makes the role, and only RDS has the other one."""
-    known = connection.run("SELECT count(*) FROM pg_roles WHERE rolname IN ('usher_analyst', 'rds_iam')")
-    if known == [[2]]:
-        connection.run("GRANT rds_iam TO usher_analyst")
+    """Gives the role from `usher migrate --analyst` a login that authenticates with IAM.
+
+    RDS disables the password of every direct or indirect member of `rds_iam`, and since Postgres 16 whoever creates a
+    role becomes its member. So a temporary role creates the login, and that membership ends when it is dropped.
+    """
+    analyst = connection.run("SELECT rolconfig, rolconnlimit FROM pg_roles WHERE rolname = 'usher_analyst'")
+    if not analyst or connection.run("SELECT 1 FROM pg_roles WHERE rolname = 'usher_analyst_iam'"):
+        return
+    [[settings, connections]] = analyst
+    connection.run("CREATE ROLE usher_creator CREATEROLE ROLE CURRENT_USER")
+    connection.run("SET LOCAL ROLE usher_creator")
+    connection.run(f"CREATE ROLE usher_analyst_iam LOGIN CONNECTION LIMIT {connections}")
+    # Timeouts and read-only mode are not inherited.
+    for name, value in (setting.split("=", 1) for setting in settings):
+        connection.run(f"ALTER ROLE usher_analyst_iam SET {identifier(name)} = {literal(value)}")
+    connection.run("RESET ROLE")
+    connection.run("DROP ROLE usher_creator")
+    connection.run("GRANT usher_analyst, rds_iam TO usher_analyst_iam")
 
 
 def _make(connection: Connection, role: str, options: str) -> None:

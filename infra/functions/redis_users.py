@@ -8,8 +8,8 @@ import boto3
 
 Value = dict[str, str]
 
-# ElastiCache needs some seconds until all nodes know a password.
-WAIT_S = 90
+# A change takes about four minutes. Two waits must fit into the function's timeout of 15 minutes.
+WAIT_S = 420
 
 
 class Passwords:
@@ -21,14 +21,22 @@ class Passwords:
 
     def install(self, _role: str, value: Value, old: Value) -> None:
         """Has ElastiCache take it beside the old one."""
-        cache, user = boto3.client("elasticache"), value["username"]
+        user = value["username"]
         passwords = [value["password"], *([old["password"]] if old else [])]
-        cache.modify_user(UserId=user, AuthenticationMode={"Type": "password", "Passwords": passwords})
-        until = time.monotonic() + WAIT_S
-        while cache.describe_users(UserId=user)["Users"][0]["Status"] != "active":
-            if time.monotonic() > until:
-                raise TimeoutError(f"{user} is still being changed after {WAIT_S} s")
-            time.sleep(2)
+        # An earlier attempt may still be in progress, and only an active user can be changed.
+        _wait_until_active(user)
+        boto3.client("elasticache").modify_user(
+            UserId=user, AuthenticationMode={"Type": "password", "Passwords": passwords}
+        )
+        _wait_until_active(user)
 
     def check(self, value: Value) -> None:
         """ElastiCache has said that the user is active. Redis itself is not reached from here."""
+
+
+def _wait_until_active(user: str) -> None:
+    cache, until = boto3.client("elasticache"), time.monotonic() + WAIT_S
+    while cache.describe_users(UserId=user)["Users"][0]["Status"] != "active":
+        if time.monotonic() > until:
+            raise TimeoutError(f"{user} is still being changed after {WAIT_S} s")
+        time.sleep(5)

@@ -12,19 +12,19 @@ log.setLevel(logging.INFO)
 
 
 def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
-    """Does what the event says."""
+    """Does what the event says, and returns the status in which it found the database."""
     counts: dict[str, int] = json.loads(os.environ["COUNTS"])
     match event.get("act"):
         case "sleep":
             _run(dict.fromkeys(counts, 0))
-            _database("available", "stop_db_instance")
+            found = _database("available", "stop_db_instance")
         case "wake":
             # Services wait for a database that is still starting.
-            _database("stopped", "start_db_instance")
+            found = _database("stopped", "start_db_instance")
             _run(counts)
         case act:
             raise ValueError(f"`act` is sleep or wake, not {act}")
-    return {"did": event["act"]}
+    return {"did": event["act"], "database": found}
 
 
 def _run(counts: Mapping[str, int]) -> None:
@@ -50,7 +50,7 @@ def _run(counts: Mapping[str, int]) -> None:
     log.info("instances in %s: %s", cluster, counts)
 
 
-def _database(state: str, act: str) -> None:
+def _database(state: str, act: str) -> str:
     """Only a database that is in `state` can do it."""
     name, databases = os.environ["DATABASE"], boto3.client("rds")
     found = databases.describe_db_instances(DBInstanceIdentifier=name)["DBInstances"][0]["DBInstanceStatus"]
@@ -59,3 +59,4 @@ def _database(state: str, act: str) -> None:
         log.info("%s: %s", name, act)
     else:
         log.info("%s is %s already, or on its way", name, found)
+    return found
