@@ -4,7 +4,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-LOOK_EVERY_S = 5.0
+LOOK_EVERY_S = 2.0
 WITHIN_S = 2700
 
 
@@ -12,9 +12,7 @@ class Refused(Exception):
     """Why it did not work. What ran before still runs."""
 
 
-def run(
-    ecs: Any, service: Any, definition: str, command: list[str] | None = None, look_every_s: float = LOOK_EVERY_S
-) -> None:
+def run(ecs: Any, service: Any, definition: str, command: list[str] | None = None) -> None:
     """Runs the task where its service runs, waits for its end, and fails if it fails."""
     cluster, role = service["clusterArn"].rsplit("/", 1)[1], service["serviceName"]
     containers = [{"name": "usher", "command": command}] if command else []
@@ -40,13 +38,13 @@ def run(
             )
         return True
 
-    wait(ended, look_every_s, role)
+    wait(ended, role)
 
 
-def wait(done: Callable[[], bool], look_every_s: float, what: str) -> None:
-    """Looks until it is done, or for three quarters of an hour."""
-    until = time.monotonic() + WITHIN_S
+def wait(done: Callable[[], bool], what: str, within_s: int = WITHIN_S) -> None:
+    """Polls until it is done, or the time is up."""
+    until = time.monotonic() + within_s
     while not done():
         if time.monotonic() > until:
-            raise Refused(f"{what} is not done after {WITHIN_S // 60} minutes")
-        time.sleep(look_every_s)
+            raise Refused(f"{what} is not done after {within_s // 60} minutes")
+        time.sleep(LOOK_EVERY_S)

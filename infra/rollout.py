@@ -1,0 +1,82 @@
+"""Replaces the tasks of an environment's ECS services."""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from tasks import Refused, run, wait
+
+# Those who read the log first, so that they know what new writers write.
+ORDER = ("projector", "watch", "command", "query")
+# What is said when a task is described, and may not be when one is registered.
+DESCRIBED_ONLY = {
+    "taskDefinitionArn",
+    "revision",
+    "status",
+    "requiresAttributes",
+    "compatibilities",
+    "registeredAt",
+    "registeredBy",
+    "deregisteredAt",
+}
+
+
+def release(ecs: Any, cluster: str, image: str, counts: Mapping[str, int] | None = None) -> None:
+    """Releases `image` with the newest settings. `counts` also sets the number of instances."""
+    migrate, *_ = services(ecs, cluster, "migrate", *ORDER)
+    say(f"{cluster}: {image}")
+    definition = define(ecs, f"{cluster}-migrate", image)
+    run(ecs, migrate, definition)
+    say("topics and tables are up to date")
+    # It runs no task by itself. `infra/run` begins with what it has.
+    ecs.update_service(cluster=cluster, service="migrate", taskDefinition=definition)
+    for name in ORDER:
+        update(ecs, cluster, name, image, **({"desiredCount": counts[name]} if counts else {}))
+
+
+def update(ecs: Any, cluster: str, name: str, image: str, **changes: int) -> None:
+    """Rolls out one service, and waits for the result."""
+    definition = define(ecs, f"{cluster}-{name}", image)
+    ecs.update_service(cluster=cluster, service=name, taskDefinition=definition, **changes)
+    wait(partial(_rolled_out, ecs, cluster, name, definition), name)
+    say(f"{name} is released")
+
+
+def services(ecs: Any, cluster: str, *names: str) -> list[Any]:
+    """Describes these services, in this order."""
+    found = {it["serviceName"]: it for it in ecs.describe_services(cluster=cluster, services=list(names))["services"]}
+    if missing := [name for name in names if name not in found]:
+        raise Refused(f"{cluster} has no service {', '.join(missing)}: has Terraform been applied?")
+    return [found[name] for name in names]
+
+
+def image_of(ecs: Any, cluster: str, name: str) -> str:
+    """The image that a service runs."""
+    [service] = services(ecs, cluster, name)
+    definition = ecs.describe_task_definition(taskDefinition=service["taskDefinition"])["taskDefinition"]
+    return next(str(it["image"]) for it in definition["containerDefinitions"] if it["name"] == "usher")
+
+
+def define(ecs: Any, family: str, image: str) -> str:
+    """The family's newest definition, which has the newest settings, with this image."""
+    definition = ecs.describe_task_definition(taskDefinition=family)["taskDefinition"]
+    for container in definition["containerDefinitions"]:
+        if container["name"] == "usher":
+            container["image"] = image
+    known = {key: value for key, value in definition.items() if key not in DESCRIBED_ONLY}
+    return str(ecs.register_task_definition(**known)["taskDefinition"]["taskDefinitionArn"])
+
+
+def _rolled_out(ecs: Any, cluster: str, name: str, definition: str) -> bool:
+    service = ecs.describe_services(cluster=cluster, services=[name])["services"][0]
+    for deployment in service["deployments"]:
+        if deployment["taskDefinition"] == definition:
+            if deployment.get("rolloutState") == "FAILED":
+                raise Refused(f"{name} did not come up, and ECS went back: {deployment.get('rolloutStateReason')}")
+            return bool(deployment.get("rolloutState") == "COMPLETED")
+    raise Refused(f"{name} was taken back, or somebody else released it")
+
+
+def say(text: str) -> None:
+    """Tells whoever waits how far it is."""
+    print(text, flush=True)
