@@ -1,14 +1,12 @@
 """What Terraform would make, as `terraform test` has it with AWS made up."""
 
 import json
-import subprocess
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache
-from pathlib import Path
 from typing import Any
 
-INFRA = Path(__file__).parent
+from workspace import shared
 
 
 @dataclass(frozen=True)
@@ -34,6 +32,11 @@ class Root:
             raise LookupError(f"there is no {' or '.join(types)}")
         return found
 
+    def one(self, kind: str) -> dict[str, Any]:
+        """The values of the only resource of this type."""
+        [found] = self.all(kind)
+        return found.values
+
     def policies(self) -> Iterator[tuple[str, dict[str, Any]]]:
         """Each statement that allows something, with who has it."""
         for it in self.resources:
@@ -55,29 +58,36 @@ def as_list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else [value]
 
 
-def terraform_test(folder: Path) -> list[dict[str, Any]]:
-    """Runs a folder's tests. Answers with what terraform says of them, and fails if one does."""
-    subprocess.run(["terraform", "init", "-backend=false"], cwd=folder, capture_output=True, check=True)
-    command = ["terraform", "test", "-json", "-verbose"]
-    run = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-    told = [json.loads(line) for line in run.stdout.splitlines() if line.startswith("{")]
-    failures = [line["@message"] + json.dumps(line.get("diagnostic", "")) for line in told if line["@level"] == "error"]
-    if run.returncode:
-        raise RuntimeError("\n".join(failures) or run.stderr)
-    return told
-
-
 @cache
+def terraform_test(folder: str) -> dict[str, Root]:
+    """Runs a folder's tests, and returns the state after each run. Fails if a run does."""
+    shared().run(folder, "init", "-backend=false")
+    done = shared().terraform(folder, "test", "-json", "-verbose")
+    messages = [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")]
+    results = [it["test_run"]["status"] for it in messages if it.get("test_run", {}).get("progress") == "complete"]
+    # Not the exit code: modules/guard makes the final cleanup of prod and dr fail.
+    if set(results) != {"pass"}:
+        errors = [json.dumps(it.get("diagnostic", it["@message"])) for it in messages if it["@level"] == "error"]
+        raise RuntimeError("\n".join(errors) or done.stderr)
+    states = {it["@testrun"]: it["test_state"] for it in messages if "test_state" in it}
+    return {
+        run: Root(
+            tuple(_resources(state["root_module"])),
+            {key: it.get("value") for key, it in state.get("outputs", {}).items()},
+        )
+        for run, state in states.items()
+    }
+
+
 def root(name: str, run: str | None = None) -> Root:
-    """What a run of a root's tests made: the first one, if it is not named."""
-    told = [line for line in terraform_test(INFRA / name) if "test_state" in line]
-    state = next(line["test_state"] for line in told if run in (None, line["@testrun"]))
-    outputs = {key: it.get("value") for key, it in state.get("outputs", {}).items()}
-    return Root(tuple(_resources(state["root_module"])), outputs)
+    """What a run of a root's tests made: the last one, if it is not named."""
+    runs = terraform_test(name)
+    return runs[run or list(runs)[-1]]
 
 
 def _resources(module: dict[str, Any]) -> Iterator[Resource]:
     for it in module.get("resources", []):
-        yield Resource(it["address"], it["type"], it["values"])
+        if it["mode"] == "managed":
+            yield Resource(it["address"], it["type"], it["values"])
     for child in module.get("child_modules", []):
         yield from _resources(child)

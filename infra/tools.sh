@@ -1,32 +1,62 @@
 # shellcheck shell=bash
-# Installs what the checks need into a folder of the user's cache, once for each list of versions. Sets TOOLS, where its
-# programs are.
+# Shared by infra/check and infra/trials: installs their tools into the user's cache, and puts them on PATH.
 
 HERE=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-PACKAGES=(prometheus prometheus-redis-exporter prometheus-postgres-exporter)
+CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/usher-infra
+AWS_PROVIDER_VERSION=6.46.0
+export AWS_EC2_METADATA_DISABLED=true CHECKPOINT_DISABLE=1
 
-install_tools() {
-  local wanted home
-  wanted=$(cat "$HERE"/requirements*.txt <(echo "${PACKAGES[@]}") | sha256sum | cut -c 1-12)
-  home=${XDG_CACHE_HOME:-$HOME/.cache}/usher-infra
-  TOOLS=$home/$wanted
-  [[ ! -d $TOOLS ]] || return 0
-  echo "installing what the checks need into $TOOLS"
-  mkdir -p "$home"
-  exec 6>"$home/lock"
+# cached NAME INSTALLER ARGUMENT...: runs `INSTALLER DIRECTORY ARGUMENT...` once for these arguments. Sets TOOL.
+cached() {
+  TOOL=$CACHE/$1-$(sha256sum <<<"${*:2}" | cut -c 1-12)
+  mkdir -p "$CACHE"
+  exec 6>"$CACHE/lock"
   flock 6
-  [[ ! -d $TOOLS ]] || return 0
-  # A folder of Python's stays where it was made, so it is marked by its name only when it is whole.
-  local made=$TOOLS.made
-  rm -rf "$made"
-  python3 -m venv "$made/python"
-  "$made/python/bin/pip" install --quiet --disable-pip-version-check --requirement "$HERE/requirements.txt"
-  python3 -m venv "$made/checkov"
-  "$made/checkov/bin/pip" install --quiet --disable-pip-version-check --requirement "$HERE/requirements-checkov.txt"
-  # Unpacked and not installed: nothing of them starts by itself, and no rights are needed.
-  mkdir "$made/debian"
-  (cd "$made/debian" && apt-get download --quiet "${PACKAGES[@]}" >/dev/null)
+  if [[ ! -f $TOOL/complete ]]; then
+    echo "installing $1 into $TOOL"
+    rm -rf "$TOOL"
+    "$2" "$TOOL" "${@:3}"
+    touch "$TOOL/complete"
+  fi
+  exec 6>&-
+}
+
+from_pypi() {
+  python3 -m venv "$1"
+  "$1/bin/pip" install --quiet --disable-pip-version-check --no-compile --requirement <(echo "$2")
+}
+
+# Unpacked instead of installed: no service starts, and root is not needed.
+from_debian() {
+  mkdir "$1"
+  (cd "$1" && apt-get download --quiet "${@:2}" >/dev/null)
   local package
-  for package in "$made"/debian/*.deb; do dpkg --extract "$package" "$made/debian"; done
-  ln -s "$made" "$TOOLS"
+  for package in "$1"/*.deb; do dpkg --extract "$package" "$1"; done
+}
+
+from_conda() { micromamba create --quiet --yes --no-deps --channel conda-forge --prefix "$@"; }
+
+use_tools() {
+  command -v terraform >/dev/null || {
+    echo "terraform is missing: install version 1.11 or newer" >&2
+    exit 1
+  }
+  export USHER_BINARY=${USHER_BINARY:-$(realpath "$HERE/..")/target/debug/usher}
+  [[ -x $USHER_BINARY ]] || {
+    echo "the tests need $USHER_BINARY: run 'cargo build' first" >&2
+    exit 1
+  }
+  "$HERE/functions/build"
+  cached python from_pypi "$(<"$HERE/requirements.txt")"
+  PATH=$TOOL/bin:$PATH
+  cached prometheus from_debian prometheus prometheus-redis-exporter prometheus-postgres-exporter
+  PATH=$TOOL/usr/bin:$PATH
+  # Without micromamba, Terraform downloads the provider from its registry.
+  if command -v micromamba >/dev/null; then
+    cached aws-provider from_conda "terraform-provider-aws=$AWS_PROVIDER_VERSION"
+    USHER_AWS_PROVIDER=$(find "$TOOL/plugins" -type f -name 'terraform-provider-aws*')
+    export USHER_AWS_PROVIDER
+  else
+    export TF_PLUGIN_CACHE_DIR=$CACHE TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE=true
+  fi
 }

@@ -1,52 +1,55 @@
 """AWS on this machine: moto as a server, with keys that are made up."""
 
 import os
-import socket
-import subprocess
 import sys
-import time
-import urllib.error
 import urllib.request
 from collections.abc import Iterator
-from pathlib import Path
+from contextlib import ExitStack
 
 import pytest
 
-sys.path[:0] = [str(Path(__file__).parent.parent), str(Path(__file__).parent.parent / "functions")]
+from applied import root
+from processes import Process, free_port, is_listening
+from servers import Postgres
+from workspace import INFRA, OFFLINE
 
-# Before any client is made: nothing asks beyond this machine, for credentials either.
-os.environ.update(
-    AWS_EC2_METADATA_DISABLED="true",
-    AWS_ACCESS_KEY_ID="made-up",
-    AWS_SECRET_ACCESS_KEY="made-up",
-    AWS_DEFAULT_REGION="eu-central-1",
-)
+EX_UNAVAILABLE = 69
+
+# Before any client is created: nothing leaves this machine, not even a request for credentials.
+os.environ.update(OFFLINE, AWS_DEFAULT_REGION="eu-central-1", AWS_ENDPOINT_URL=f"http://127.0.0.1:{free_port()}")
 
 
 @pytest.fixture(scope="session")
-def moto() -> Iterator[str]:
-    """Where the server is."""
-    with socket.socket() as free:
-        free.bind(("127.0.0.1", 0))
-        port = free.getsockname()[1]
-    server = subprocess.Popen(
-        [sys.executable, "-m", "moto.server", "-H", "127.0.0.1", "-p", str(port)], stderr=subprocess.DEVNULL
-    )
-    url = f"http://127.0.0.1:{port}"
-    while server.poll() is None:
-        try:
-            urllib.request.urlopen(f"{url}/moto-api/", timeout=5)
-            break
-        except urllib.error.URLError:
-            time.sleep(0.1)
-    yield url
-    server.terminate()
-    server.wait()
+def moto(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """The server's URL."""
+    url = os.environ["AWS_ENDPOINT_URL"]
+    port = url.rpartition(":")[2]
+    with ExitStack() as cleanup:
+        command = [sys.executable, str(INFRA / "tests/run_moto.py"), "-H", "127.0.0.1", "-p", port]
+        server = Process(cleanup, tmp_path_factory.mktemp("moto") / "log", command)
+        server.until(lambda: is_listening(int(port)), "moto")
+        yield url
+
+
+def reset(moto: str) -> str:
+    urllib.request.urlopen(urllib.request.Request(f"{moto}/moto-api/reset", method="POST"), timeout=30)
+    return moto
 
 
 @pytest.fixture
-def aws(moto: str, monkeypatch: pytest.MonkeyPatch) -> str:
-    """An account where nothing is yet."""
-    monkeypatch.setenv("AWS_ENDPOINT_URL", moto)
-    urllib.request.urlopen(urllib.request.Request(f"{moto}/moto-api/reset", method="POST"), timeout=5)
-    return moto
+def aws(moto: str) -> str:
+    """An empty account."""
+    return reset(moto)
+
+
+@pytest.fixture(scope="session")
+def postgres() -> Iterator[Postgres]:
+    with ExitStack() as cleanup:
+        yield Postgres(cleanup, root("prod").one("aws_db_instance")["engine_version"])
+
+
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    """A skipped test is not a success: see infra/check."""
+    reporter = session.config.pluginmanager.get_plugin("terminalreporter")
+    if session.exitstatus == 0 and reporter and reporter.stats.get("skipped"):
+        session.exitstatus = EX_UNAVAILABLE

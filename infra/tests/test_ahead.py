@@ -11,6 +11,8 @@ import ahead
 import boto3
 import pytest
 
+from processes import free_port
+
 NOW = datetime(2026, 3, 1, 19, 0, tzinfo=UTC)
 LIMITS: dict[str, ahead.Limit] = {"query": {"least": 2, "most": 40, "visitors_each": 50_000}}
 
@@ -111,8 +113,11 @@ def test_the_fewest_instances_follow_all_openings(
     assert (told["Visitors"], told["LinesThatStandStill"], told["Environment"]) == (250_000, 1, "usher-prod")
 
 
-def test_an_usher_that_does_not_answer_keeps_its_instances(aws: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_usher_that_does_not_answer_keeps_its_instances_and_fails_the_function(
+    aws: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     scalable(aws)
-    settings(monkeypatch, "http://127.0.0.1:9/v1/openings")
-    assert ahead.handler({}, None) == {}
+    settings(monkeypatch, f"http://127.0.0.1:{free_port()}/v1/openings")
+    with pytest.raises(OSError, match="refused"):
+        ahead.handler({}, None)
     assert least() == 2

@@ -3,7 +3,6 @@
 import json
 import os
 import re
-import socket
 import subprocess
 import time
 import urllib.error
@@ -18,8 +17,10 @@ from urllib.parse import urlsplit
 import pytest
 from pg8000.native import Connection
 
+from deployment import BINARY
+from processes import free_port
+
 COMPOSE = Path(__file__).parents[2] / "compose"
-BINARY = os.environ.get("USHER_BINARY", str(Path(__file__).parents[2] / "target/debug/usher"))
 WITHIN_S = 60
 
 
@@ -41,12 +42,6 @@ def rules() -> list[Any]:
     return [pytest.param({"expr": query}, id=name) for name, query in found]
 
 
-def port() -> int:
-    with socket.socket() as free:
-        free.bind(("127.0.0.1", 0))
-        return int(free.getsockname()[1])
-
-
 def get(url: str) -> Any:
     with urllib.request.urlopen(url, timeout=10) as answer:
         return json.load(answer)
@@ -56,7 +51,7 @@ def get(url: str) -> Any:
 def prometheus(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """Prometheus with compose's alarms, over an usher, a Redis and a Postgres that run."""
     folder = tmp_path_factory.mktemp("prometheus")
-    usher, redis, postgres, own = (f"127.0.0.1:{port()}" for _ in range(4))
+    usher, redis, postgres, own = (f"127.0.0.1:{free_port()}" for _ in range(4))
     machine = {"PATH": os.environ["PATH"]}
     server = os.environ["USHER_POSTGRES__URL"].replace("postgres://", "postgresql://")
     commands = [
@@ -115,8 +110,7 @@ def all_are_up(url: str, count: int) -> bool:
 
 def known() -> str:
     """All of usher's source that measures something: what happens seldom is not in a new process's metrics."""
-    crates = (Path(__file__).parents[2]).glob("*/src/**/*.rs")
-    return "".join(path.read_text() for path in [*crates, *(Path(__file__).parents[2] / "src").glob("**/*.rs")])
+    return subprocess.check_output(["git", "grep", "-h", '"usher_', "--", "*.rs"], cwd=COMPOSE.parent, text=True)
 
 
 @pytest.mark.parametrize("query", [*rules(), *(it for it in panels() if "expr" in it.values[0])])

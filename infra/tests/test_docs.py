@@ -1,11 +1,12 @@
 """What docs/aws.md has one type is what Terraform takes."""
 
 import re
+import runpy
 import subprocess
 
 import pytest
 
-from applied import INFRA
+from workspace import INFRA
 
 PAGE = (INFRA.parent / "docs/aws.md").read_text()
 VARIABLE = re.compile(r'^variable "(\w+)" \{(.*?)^\}', re.DOTALL | re.MULTILINE)
@@ -36,3 +37,8 @@ def test_shell_lines_are_written_right() -> None:
         for lines in re.findall(r"```sh\n(.*?)```", (INFRA.parent / f"docs/{page}.md").read_text(), re.DOTALL):
             done = subprocess.run(["bash", "-n"], input=lines, text=True, capture_output=True, check=False)
             assert done.returncode == 0, done.stderr
+
+
+def test_the_cost_tables_are_current() -> None:
+    costs = runpy.run_path(str(INFRA / "costs"))
+    assert costs["updated"]() == costs["PAGE"].read_text(), "run infra/costs"

@@ -1,39 +1,30 @@
 """A release runs the tables first, then one service after the other, and says what went wrong."""
 
-from importlib.machinery import SourceFileLoader
-from importlib.util import module_from_spec, spec_from_loader
-from pathlib import Path
-from types import ModuleType
+import io
+import json
+import runpy
 from typing import Any
 
 import boto3
 import pytest
+from botocore.stub import Stubber
 
+import rollout
 import tasks
+from applied import root
+from workspace import INFRA
 
 CLUSTER = "usher-prod"
 OLD, NEW = "usher@sha256:old", "usher@sha256:new"
-
-
-def _load() -> ModuleType:
-    path = str(Path(__file__).parent.parent / "release")
-    loader = SourceFileLoader("release", path)
-    spec = spec_from_loader("release", loader)
-    assert spec
-    module = module_from_spec(spec)
-    loader.exec_module(module)
-    return module
-
-
-release = _load()
+release = runpy.run_path(str(INFRA / "release"))
 
 
 class Ecs:
     """moto's ECS, whose tasks never end by themselves and whose services are never rolled out: that is said here."""
 
-    def __init__(self, exit_code: int = 0, rollout: str = "COMPLETED") -> None:
+    def __init__(self, exit_code: int = 0, state: str = "COMPLETED") -> None:
         self.real: Any = boto3.client("ecs")
-        self.exit_code, self.rollout = exit_code, rollout
+        self.exit_code, self.rollout = exit_code, state
         self.done: list[str] = []
         self.commands: list[list[str]] = []
 
@@ -102,34 +93,34 @@ def runs(role: str) -> tuple[str, str, str]:
 
 def test_all_services_run_the_new_image_with_the_newest_settings() -> None:
     ecs = Ecs()
-    release.release(ecs, CLUSTER, NEW)
+    rollout.release(ecs, CLUSTER, NEW)
     assert ecs.done == ["migrate", "projector", "watch", "command", "query"]
-    assert {runs(role) for role in ("migrate", *release.ORDER)} == {(NEW, "new", "logs")}
+    assert {runs(role) for role in ("migrate", *rollout.ORDER)} == {(NEW, "new", "logs")}
 
 
 def test_without_an_image_what_runs_starts_again_with_newer_settings() -> None:
-    release.release(Ecs(), CLUSTER, None)
+    rollout.release(Ecs(), CLUSTER, rollout.image_of(Ecs(), CLUSTER, "command"))
     assert runs("command") == (OLD, "new", "logs")
 
 
 def test_no_service_is_touched_when_the_tables_fail() -> None:
     ecs = Ecs(exit_code=1)
-    with pytest.raises(release.Refused, match=r"migrate failed.*/usher-prod/migrate"):
-        release.release(ecs, CLUSTER, NEW)
+    with pytest.raises(tasks.Refused, match=r"migrate failed.*/usher-prod/migrate"):
+        rollout.release(ecs, CLUSTER, NEW)
     assert ecs.done == ["migrate"] and runs("command") == (OLD, "old", "logs")
 
 
 def test_the_next_service_waits_for_one_that_does_not_come_up() -> None:
-    ecs = Ecs(rollout="FAILED")
-    with pytest.raises(release.Refused, match="projector did not come up"):
-        release.release(ecs, CLUSTER, NEW)
+    ecs = Ecs(state="FAILED")
+    with pytest.raises(tasks.Refused, match="projector did not come up"):
+        rollout.release(ecs, CLUSTER, NEW)
     assert ecs.done == ["migrate", "projector"]
 
 
 def test_a_cluster_without_services_is_named() -> None:
     boto3.client("ecs").create_cluster(clusterName="usher-dev")
-    with pytest.raises(release.Refused, match="usher-dev has no service migrate, projector, watch, command, query"):
-        release.release(Ecs(), "usher-dev", NEW)
+    with pytest.raises(tasks.Refused, match="usher-dev has no service migrate, projector, watch, command, query"):
+        rollout.release(Ecs(), "usher-dev", NEW)
 
 
 def test_a_command_of_an_operator_runs_as_its_role_would() -> None:
@@ -139,3 +130,36 @@ def test_a_command_of_an_operator_runs_as_its_role_would() -> None:
     assert ecs.commands == [["migrate", "--repair"]]
     with pytest.raises(tasks.Refused, match="migrate --repair failed"):
         tasks.run(Ecs(exit_code=2), service, service["taskDefinition"], ["migrate", "--repair"])
+
+
+def test_the_standby_follows_with_the_replica_of_the_released_image(monkeypatch: pytest.MonkeyPatch) -> None:
+    ecs = boto3.client("ecs")
+    tags = root("prod").one("aws_ecs_cluster")["tags"]
+    arn = ecs.describe_clusters(clusters=[CLUSTER])["clusters"][0]["clusterArn"]
+    ecs.tag_resource(resourceArn=arn, tags=[{"key": key, "value": value} for key, value in tags.items()])
+    updates = []
+    monkeypatch.setitem(
+        release["update_standby"].__globals__,
+        "update",
+        lambda ecs, *rest: updates.append((ecs.meta.region_name, *rest)),
+    )
+    release["update_standby"](CLUSTER, "123456789012.dkr.ecr.eu-central-1.amazonaws.com/usher@sha256:new")
+    replica = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/usher@sha256:new"
+    assert updates == [("eu-west-1", "usher-dr-log", "follow", replica)]
+
+
+def test_a_release_at_night_wakes_dev_and_waits_for_its_database(monkeypatch: pytest.MonkeyPatch) -> None:
+    functions = boto3.client("lambda")
+    monkeypatch.setattr(boto3, "client", lambda _: functions)
+    monkeypatch.setattr(tasks, "LOOK_EVERY_S", 0)
+    # moto needs Docker to run a function. test_sleep.py tests the function itself.
+    with Stubber(functions) as responses:
+        for status in ("stopping", "stopped", "starting", "available"):
+            payload = io.BytesIO(json.dumps({"database": status}).encode())
+            expected = {"FunctionName": "usher-dev-sleep", "Payload": b'{"act": "wake"}'}
+            responses.add_response("invoke", {"Payload": payload}, expected)
+        release["wake"]("usher-dev")
+        responses.assert_no_pending_responses()
+    [pipeline] = root("account", "with_github").all("aws_codepipeline")
+    [dev] = [stage for stage in pipeline.values["stage"] if stage["name"] == "dev"]
+    assert "--wake" in dev["action"][0]["configuration"]["EnvironmentVariables"]

@@ -1,163 +1,134 @@
-"""The real roles run with the environment that their task definitions state, over real servers.
+"""prod's roles serve visitors through a proxy that has the load balancer's rules."""
 
-Put in are only other addresses, and no TLS where the servers here have none. Secrets come from Secrets Manager, made by
-the function that rotates them, so this also shows that each role's rights in Postgres and Redis are enough.
-"""
-
-import hashlib
+import gzip
 import json
 import os
-import secrets
-import socket
+import re
 import subprocess
-import time
-import urllib.error
 import urllib.request
+import uuid
 from collections.abc import Iterator
 from contextlib import ExitStack
-from pathlib import Path
-from typing import Any
-from urllib.parse import urlsplit
+from datetime import UTC, datetime
 
-import boto3
+import ahead
 import pytest
-from rotation import KINDS
+import rotation
+from conftest import reset
+from pg8000.exceptions import DatabaseError
 
-from applied import Root, root
-
-BINARY = os.environ.get("USHER_BINARY", str(Path(__file__).parents[2] / "target/debug/usher"))
-SERVING = ("command", "projector", "watch", "query")
-# prod's tests configure its hash.
-OPERATOR = "an-operator-key-for-this-test-alone"
-WITHIN_S = 120
-
-
-@pytest.fixture
-def prod(aws: str, monkeypatch: pytest.MonkeyPatch) -> Root:
-    """What Terraform makes, with real values in its secrets."""
-    assert aws
-    made, postgres = root("prod"), urlsplit(os.environ["USHER_POSTGRES__URL"])
-    admin = json.dumps({"username": postgres.username, "password": postgres.password})
-    manager = boto3.client("secretsmanager")
-    monkeypatch.setenv("POSTGRES_ADMIN", manager.create_secret(Name="rds!db", SecretString=admin)["ARN"])
-    monkeypatch.setenv("POSTGRES_HOST", f"{postgres.hostname}:{postgres.port}")
-    monkeypatch.setenv("NAME", "usher-prod")
-    rights = {it.values["user_name"]: it.values["access_string"] for it in made.all("aws_elasticache_user")}
-    for secret in made.all("aws_secretsmanager_secret"):
-        _, role, kind = secret.values["name"].split("/")
-        value = KINDS[kind].new(role, {})
-        if kind == "redis":
-            redis(value["username"], value["password"], rights[value["username"]])
-        else:
-            KINDS[kind].install(role, value, {})
-        manager.create_secret(Name=secret.values["arn"], SecretString=json.dumps(value))
-    return made
+from applied import root
+from deployment import Deployment
+from servers import Postgres
+from visitors import Visitor, request, scan, schedule
+from workspace import INFRA
 
 
-def redis(user: str, password: str, rights: str) -> None:
-    """Makes a user as ElastiCache does, with what it may do."""
-    url = os.environ["USHER_REDIS__URL"]
-    asked = ["redis-cli", "-u", url, "ACL", "SETUSER", user, "reset", f">{password}", *rights.split()]
-    assert subprocess.run(asked, capture_output=True, text=True, check=True).stdout == "OK\n"
-
-
-def environment(container: dict[str, Any], listen: str, folder: Path) -> dict[str, str]:
-    """What the container is told, with addresses of this machine."""
-    told = {it["name"]: it["value"] for it in container["environment"]}
-    here = {
-        "USHER_HTTP__LISTEN": listen,
-        "USHER_DATA__DIR": str(folder),
-        "USHER_KAFKA__BROKERS": os.environ["USHER_KAFKA__BROKERS"],
-        "USHER_KAFKA__SECURITY": "plaintext",
-        "USHER_KAFKA__MECHANISM": "",
-        "USHER_REDIS__URL": os.environ["USHER_REDIS__URL"],
-        "USHER_POSTGRES__URL": "postgres://" + os.environ["USHER_POSTGRES__URL"].rpartition("@")[2],
-    }
-    machine = {key: value for key, value in os.environ.items() if key.startswith("AWS_") or key == "PATH"}
-    return machine | told | {key: value for key, value in here.items() if key in told}
+@pytest.fixture(scope="module")
+def prod(moto: str, postgres: Postgres, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployment]:
+    reset(moto)
+    with ExitStack() as cleanup:
+        brokers, folder = os.environ["USHER_KAFKA__BROKERS"], tmp_path_factory.mktemp("prod")
+        deployment = Deployment(cleanup, root("prod"), postgres, brokers, folder)
+        deployment.start_all()
+        yield deployment
 
 
 @pytest.fixture
-def running(prod: Root, tmp_path: Path) -> Iterator[dict[str, str]]:
-    """The roles, each with its address."""
-    containers = dict(prod.containers())
-    migrate = environment(containers["migrate"], "", tmp_path)
-    done = subprocess.run(
-        [BINARY, *containers["migrate"]["command"]], env=migrate, capture_output=True, text=True, check=False
-    )
-    assert done.returncode == 0, done.stderr
-    addresses = {}
-    with ExitStack() as ending:
-        for role in SERVING:
-            with socket.socket() as free:
-                free.bind(("127.0.0.1", 0))
-                listen = f"127.0.0.1:{free.getsockname()[1]}"
-            folder = tmp_path / role
-            folder.mkdir()
-            log = ending.enter_context((tmp_path / f"{role}.log").open("w"))
-            told = environment(containers[role], listen, folder)
-            process = subprocess.Popen([BINARY, *containers[role]["command"]], env=told, stderr=log)
-            ending.callback(process.wait, 60)
-            ending.callback(process.terminate)
-            addresses[role] = f"http://{listen}"
-            ready(process, addresses[role], tmp_path / f"{role}.log")
-        yield addresses
+def opening(prod: Deployment) -> str:
+    url = f"{prod.url}/v1/openings/concert-{uuid.uuid4().hex[:8]}"
+    schedule(url)
+    return url
 
 
-def test_the_log_is_followed_into_a_file(running: dict[str, str], tmp_path: Path) -> None:
-    assert running
-    follow = dict(root("dr").containers())["follow"]
-    told = environment(follow, "", tmp_path)
-    command = [part.replace("/data/", f"{tmp_path}/") for part in follow["command"]]
-    with (tmp_path / "follow.log").open("w") as log:
-        process = subprocess.Popen([BINARY, *command], env=told, stderr=log, stdout=subprocess.PIPE, text=True)
-    try:
-        until = time.monotonic() + WITHIN_S
-        while "the copy is up to date" not in (tmp_path / "follow.log").read_text():
-            assert process.poll() is None and time.monotonic() < until, (tmp_path / "follow.log").read_text()
-            time.sleep(0.2)
-    finally:
-        process.terminate()
-        said, _ = process.communicate(timeout=60)
-    assert process.returncode == 0 and "records copied and verified" in said
-    assert (tmp_path / "log.usher").stat().st_size > 0
+def test_a_visitor_queues_books_and_is_checked_in(opening: str) -> None:
+    visitor = Visitor(opening)
+    joined = visitor.join().json()
+    assert request("GET", f"{visitor.ticket}?after={joined['as_of']}").json()["state"] != "left"
+    assert request("GET", f"{opening}?after={joined['as_of']}").json()["seats"]["free"] == 20
+    with urllib.request.urlopen(f"{opening}/updates", timeout=30) as stream:
+        assert stream.headers["Content-Type"].startswith("text/event-stream")
+    assert scan(opening, Visitor(opening).buy("S1")).status == 201
 
 
-def ready(process: subprocess.Popen[bytes], address: str, log: Path) -> None:
-    """Waits until a role says that all of it is well."""
-    until, said = time.monotonic() + WITHIN_S, ""
-    while time.monotonic() < until and process.poll() is None:
-        try:
-            urllib.request.urlopen(f"{address}/health/ready", timeout=5)
-        except urllib.error.HTTPError as error:
-            said = error.read().decode()
-        except OSError as error:
-            said = str(error)
-        else:
-            return
-        time.sleep(0.2)
-    pytest.fail(f"{address} is not ready: {said}\n{log.read_text()}")
+def test_public_keys_are_served_and_operational_routes_are_not(prod: Deployment) -> None:
+    for path in ("jwks.json", "usher-receipts.json"):
+        assert len(request("GET", f"{prod.url}/.well-known/{path}").json()["keys"]) == 2
+    for path in ("metrics", "health/ready"):
+        assert request("GET", f"{prod.url}/{path}").status == 404
 
 
-def ask(method: str, url: str, body: bytes = b"", key: str = "") -> Any:
-    """Asks usher for something, and answers with what it says."""
-    headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {key}"} if key else {})
-    request = urllib.request.Request(url, data=body or None, method=method, headers=headers)
-    with urllib.request.urlopen(request, timeout=30) as answer:
-        return json.load(answer)
+def through_cloudfront(viewer: str, headers: dict[str, str]) -> dict[str, str]:
+    """Runs the distribution's function on a viewer's headers, and appends the address as CloudFront does."""
+    function = root("prod").one("aws_cloudfront_function")
+    [behaviour] = root("prod").one("aws_cloudfront_distribution")["default_cache_behavior"]
+    assert behaviour["function_association"] == [{"event_type": "viewer-request", "function_arn": function["arn"]}]
+    event = json.dumps({"request": {"headers": {name: {"value": value} for name, value in headers.items()}}})
+    script = f"{function['code']}; console.log(JSON.stringify(handler({event}).headers))"
+    sent = {name: it["value"] for name, it in json.loads(subprocess.check_output(["node", "-e", script])).items()}
+    return sent | {"x-forwarded-for": ",".join(filter(None, [sent.get("x-forwarded-for"), viewer]))}
 
 
-def test_a_visitor_gets_a_place_and_sees_it(running: dict[str, str]) -> None:
-    opening = f"concert-{secrets.token_hex(4)}"
-    sample = subprocess.run([BINARY, "sample"], capture_output=True, check=True).stdout
-    ask("PUT", f"{running['command']}/v1/openings/{opening}", sample, OPERATOR)
-    ticket = hashlib.sha256(secrets.token_bytes(32)).hexdigest()
-    joined = ask("PUT", f"{running['command']}/v1/openings/{opening}/tickets/{ticket}")
-    seen = ask("GET", f"{running['query']}/v1/openings/{opening}/tickets/{ticket}?after={joined['as_of']}")
-    assert seen["state"] == "lobby"
-    status = ask("GET", f"{running['query']}/v1/openings/{opening}?after={joined['as_of']}")
-    assert status["seats"]["free"] > 0
+def test_each_viewer_has_a_rate_limit_of_their_own_and_cannot_claim_another(opening: str) -> None:
+    def limit(headers: dict[str, str]) -> tuple[str, int]:
+        response = Visitor(opening).join(headers)
+        remaining = re.search(r"r=(\d+)", response.headers["RateLimit"])
+        assert remaining
+        return response.headers["RateLimit-Policy"], int(remaining[1])
+
+    stranger = through_cloudfront("192.0.2.1", {})
+    policy, fresh = limit(stranger)
+    assert "q=10000;" in policy
+    assert min(limit(stranger)[1] for _ in range(50)) < fresh
+    assert limit(through_cloudfront("203.0.113.9", {})) == (policy, fresh)
+    assert limit(through_cloudfront("203.0.113.10", {"x-forwarded-for": "192.0.2.1"})) == (policy, fresh)
 
 
-def test_command_has_keys_for_qr_codes_and_receipts(running: dict[str, str]) -> None:
-    assert len(ask("GET", f"{running['command']}/.well-known/usher-receipts.json")["keys"]) == 2
+def test_the_scaling_function_can_read_the_list_of_openings(prod: Deployment, opening: str) -> None:
+    joined = Visitor(opening).join().json()
+    request("GET", f"{opening}?after={joined['as_of']}").json()
+    openings = list(ahead._openings(f"{prod.url}/v1/openings"))  # noqa: SLF001
+    assert sum(ahead.visitors(it, {"default": 0}, datetime.now(UTC)) for it in openings) > 0
+    assert not any(ahead.stands_still(it) for it in openings)
+
+
+def test_the_cost_model_has_the_size_of_the_waiting_room(prod: Deployment) -> None:
+    page = request("GET", f"{prod.url}/openings/concert").body
+    files = [request("GET", prod.url + path) for path in set(re.findall(r'(?:src|href)="(/web/[^"]+)"', page.decode()))]
+    measured = (len(files) + 1, sum(len(gzip.compress(body)) for body in [page, *(it.body for it in files)]) / 1000)
+    modelled = re.search(r"PAGE_REQUESTS, PAGE_KB = (\d+), (\d+)", (INFRA / "costs").read_text())
+    assert modelled
+    assert measured == pytest.approx([int(number) for number in modelled.groups()], rel=0.2), "update infra/costs"
+
+
+def test_only_the_analyst_signs_in_with_iam(prod: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
+    migrate = prod.start("migrate", prod.containers["migrate"] | {"command": ["migrate", "--analyst"]})
+    assert migrate.child.wait() == 0, migrate.log.read_text()
+    monkeypatch.setenv("POSTGRES_ADMIN", "rds!db")
+    monkeypatch.setenv("POSTGRES_HOST", f"127.0.0.1:{prod.postgres.port}")
+    logins = rotation.KINDS["postgres"]
+    for _ in range(2):
+        logins.install("migrate", logins.new("migrate", {"username": "usher_migrate_a"}), {})
+    with prod.postgres.connect("rdsadmin") as superuser:
+        # RDS exempts only the membership through its own role, by which the administrator may grant `rds_iam`.
+        members = """
+            WITH RECURSIVE members AS (
+                SELECT 'rds_iam'::regrole::oid AS id
+                UNION SELECT member FROM pg_auth_members, members
+                WHERE roleid = id AND member <> 'rds_superuser'::regrole
+            ) SELECT rolname FROM members JOIN pg_roles ON oid = id WHERE rolcanlogin"""
+        assert superuser.run(members) == [["usher_analyst_iam"]]
+    with prod.postgres.connect("usher_analyst_iam") as analyst:
+        assert analyst.run("SHOW statement_timeout") == [["30s"]]
+        [[view], *_] = analyst.run("SELECT viewname FROM pg_views WHERE schemaname = 'analytics'")
+        analyst.run(f"SELECT * FROM {view}")
+        with pytest.raises(DatabaseError, match="permission denied"):
+            analyst.run("SELECT * FROM usher_subjects.keys")
+
+
+def test_the_standby_follows_the_log_into_a_file(prod: Deployment) -> None:
+    follow = prod.start("follow", dict(root("dr", "asleep").containers())["follow"])
+    follow.until(lambda: "the copy is up to date" in follow.log.read_text(), "the copy")
+    follow.child.terminate()
+    assert follow.child.wait() == 0
+    assert (prod.folder / "follow/log.usher").stat().st_size > 0

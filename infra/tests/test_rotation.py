@@ -4,8 +4,8 @@ import json
 import os
 import uuid
 from itertools import pairwise
+from types import SimpleNamespace
 from typing import Any
-from urllib.parse import urlsplit
 
 import boto3
 import pytest
@@ -15,18 +15,20 @@ from botocore.stub import Stubber
 from pg8000.exceptions import DatabaseError
 from pg8000.native import Connection
 
+from applied import root
+from servers import Postgres
+
 NAME = "usher-prod"
 
 
 @pytest.fixture(autouse=True)
-def account(aws: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def account(aws: str, postgres: Postgres, monkeypatch: pytest.MonkeyPatch) -> None:
     """Where the servers are, and the administrator's password as RDS keeps it."""
     assert aws
-    server = urlsplit(os.environ["USHER_POSTGRES__URL"])
-    admin = {"username": server.username, "password": server.password}
+    admin = {"username": "postgres", "password": postgres.password}
     kept = boto3.client("secretsmanager").create_secret(Name="rds!db", SecretString=json.dumps(admin))
     monkeypatch.setenv("POSTGRES_ADMIN", kept["ARN"])
-    monkeypatch.setenv("POSTGRES_HOST", f"{server.hostname}:{server.port}")
+    monkeypatch.setenv("POSTGRES_HOST", f"127.0.0.1:{postgres.port}")
     monkeypatch.setenv("NAME", NAME)
 
 
@@ -54,9 +56,9 @@ def value(arn: str) -> dict[str, str]:
 
 def connect(secret: dict[str, str]) -> Connection:
     """As usher does, by what is in the secret."""
-    server = urlsplit(os.environ["USHER_POSTGRES__URL"])
+    host, port = os.environ["POSTGRES_HOST"].split(":")
     login, password = secret["username"], secret["password"]
-    return Connection(login, password=password, host=server.hostname, port=server.port, database="usher")
+    return Connection(login, password=password, host=host, port=int(port), database="usher")
 
 
 def test_the_old_password_goes_on_until_the_one_after_the_new_one() -> None:
@@ -151,11 +153,20 @@ def test_redis_takes_the_new_password_beside_the_old_one(monkeypatch: pytest.Mon
     # moto knows users of ElastiCache, and cannot change them. This checks what is asked against AWS's own description.
     with Stubber(cache) as answers:
         mode: dict[str, Any] = {"Type": "password", "Passwords": [new["password"], old["password"]]}
+        # Four minutes for an earlier change, and four for this one.
+        statuses = [{"Users": [{"Status": status}]} for status in ["modifying"] * 48 + ["active"]]
+        for status in statuses:
+            answers.add_response("describe_users", status)
         answers.add_response("modify_user", {}, {"UserId": "usher-prod-query", "AuthenticationMode": mode})
-        answers.add_response("describe_users", {"Users": [{"Status": "active"}]}, {"UserId": "usher-prod-query"})
+        for status in statuses:
+            answers.add_response("describe_users", status)
+        slept: list[float] = []
+        monkeypatch.setattr(redis_users, "time", SimpleNamespace(sleep=slept.append, monotonic=lambda: sum(slept)))
         monkeypatch.setattr(boto3, "client", lambda _: cache)
         passwords.install("query", new, old)
         answers.assert_no_pending_responses()
+    [function] = [it.values for it in root("prod").all("aws_lambda_function") if "rotation" in it.address]
+    assert sum(slept) == 480 and function["timeout"] > 2 * redis_users.WAIT_S
 
 
 def test_another_step_is_refused_and_named() -> None:

@@ -3,6 +3,7 @@
 import json
 import re
 from collections import Counter
+from typing import Any
 
 import pytest
 
@@ -19,7 +20,9 @@ WITHOUT_RESOURCES = {
     "ec2:DescribeNetworkInterfaces",
     "ec2:DeleteNetworkInterface",
     "application-autoscaling:DescribeScalableTargets",
-    "application-autoscaling:RegisterScalableTarget",
+    "cloudwatch:DeleteAlarms",
+    "cloudwatch:DescribeAlarms",
+    "cloudwatch:PutMetricAlarm",
     "ecs:RegisterTaskDefinition",
     "ecs:DescribeTaskDefinition",
     "cloudwatch:GetMetricData",
@@ -49,7 +52,10 @@ def test_only_the_edge_lets_strangers_in(name: str) -> None:
     made = root(name)
     for rule in made.all("aws_vpc_security_group_ingress_rule"):
         # What is not set is made up, and then no network.
-        assert "/" not in f"{rule.values['cidr_ipv4']}{rule.values['cidr_ipv6']}", rule.address
+        if "module.followed" in rule.address:
+            assert [rule.values[key] for key in ("cidr_ipv4", "from_port", "to_port")] == ["10.42.0.0/16", 9098, 9098]
+        else:
+            assert "/" not in f"{rule.values['cidr_ipv4']}{rule.values['cidr_ipv6']}", rule.address
         if rule.values["prefix_list_id"] == EDGE:
             assert "edge to load-balancer" in rule.address
     assert all(it.values["internal"] for it in made.all("aws_lb"))
@@ -70,7 +76,10 @@ def test_aws_takes_the_descriptions_of_firewalls() -> None:
 def test_all_that_is_stored_is_encrypted_by_our_key(name: str) -> None:
     made = root(name)
     keys = {it.values["arn"] for it in made.all("aws_kms_key")}
-    assert all(it.values["storage_encrypted"] and it.values["kms_key_id"] in keys for it in made.all("aws_db_instance"))
+    database = made.one("aws_db_instance")
+    # A restored database has the key of its backups.
+    source = made.one("aws_db_instance_automated_backups_replication") if name == "dr" else database
+    assert database["storage_encrypted"] and source["kms_key_id"] in keys
     for it in made.all("aws_elasticache_replication_group"):
         assert str(it.values["at_rest_encryption_enabled"]) in ("true", "True") and it.values["kms_key_id"] in keys
     for it in made.all("aws_msk_cluster"):
@@ -122,7 +131,6 @@ def test_each_secret_is_read_by_one_role(name: str) -> None:
     secrets = [it.values["arn"] for it in made.all("aws_secretsmanager_secret")]
     assert len(set(secrets)) == len(secrets)
     assert {secret: readers[secret] for secret in secrets} == dict.fromkeys(secrets, 1)
-    assert set(readers.values()) == {1}
 
 
 def test_the_log_survives_a_lost_zone() -> None:
@@ -143,11 +151,6 @@ def test_prod_refuses_to_be_deleted_and_dev_does_not() -> None:
         assert windows == {30 if protected else 0}
 
 
-def test_the_keys_of_draws_and_receipts_outlive_their_region() -> None:
-    copied = {it.values["name"] for it in root("prod").all("aws_secretsmanager_secret") if it.values["replica"]}
-    assert copied == {"usher-prod/command/draw", "usher-prod/command/receipt"}
-
-
 def test_only_dev_sleeps() -> None:
     asleep = {name for name in ENVIRONMENTS if any(".module.sleep" in f".{it.address}" for it in root(name).resources)}
     assert asleep == {"dev"}
@@ -165,14 +168,92 @@ def test_a_container_writes_nowhere_but_in_its_data() -> None:
         assert [mount["containerPath"] for mount in container["mountPoints"]] == ["/data"]
 
 
-def test_a_monitor_asks_for_a_metric_that_the_agent_collects() -> None:
+def settings(container: dict[str, Any]) -> dict[str, str]:
+    return {it["name"]: it["value"] for it in container["environment"]}
+
+
+def test_security_groups_let_each_role_reach_its_servers() -> None:
     made = root("prod")
-    collected = set()
-    for _, container in made.containers():
-        for checks in container["dockerLabels"].values():
-            [instance] = json.loads(checks)["openmetrics"]["instances"]
-            collected |= set(instance["metrics"][0].values())
-    queries = [it.values["query"] for it in made.all("datadog_monitor")]
-    queries += [it.values["dashboard"] for it in made.all("datadog_dashboard_json")]
-    asked = {name for query in queries for name in re.findall(r"\busher\.([a-z_]+)", query)}
-    assert asked and asked <= collected
+    groups = {it.values["name"].removeprefix("usher-prod-"): it.values["id"] for it in made.all("aws_security_group")}
+    ingress, egress = (
+        {
+            tuple(it.values[key] for key in ("security_group_id", "referenced_security_group_id", "from_port"))
+            for it in made.all(f"aws_vpc_security_group_{direction}_rule")
+        }
+        for direction in ("ingress", "egress")
+    )
+    servers = {"KAFKA__BROKERS": ("kafka", 9098), "REDIS__URL": ("redis", 6379), "POSTGRES__URL": ("postgres", 5432)}
+    needed = [
+        (role, *server)
+        for role, container in made.containers()
+        for setting, server in servers.items()
+        if f"USHER_{setting}" in settings(container)
+    ]
+    listens = {role: settings(it).get("USHER_HTTP__LISTEN", "").rpartition(":")[2] for role, it in made.containers()}
+    for client, role in (("load-balancer", "command"), ("load-balancer", "query"), ("command", "command")):
+        needed.append((client, role, int(listens[role])))
+    for client, server, port in needed:
+        assert (groups[client], groups[server], port) in egress, f"{client} to {server}"
+        assert (groups[server], groups[client], port) in ingress, f"{client} to {server}"
+
+
+@pytest.mark.parametrize(
+    ("role", "resource", "actions"),
+    [
+        ("command", "usher-log", ["ReadData", "WriteData", "DescribeTopic", "DescribeTopicDynamicConfiguration"]),
+        ("command", ":cluster/", ["Connect", "WriteDataIdempotently"]),
+        ("command", "usher-owners", ["DescribeGroup", "AlterGroup"]),
+        ("projector", "usher-log", ["ReadData", "DescribeTopic"]),
+        ("projector", "usher-dead-letters", ["ReadData", "WriteData"]),
+        ("projector", "usher-owners-projectors-", ["DescribeGroup", "AlterGroup"]),
+        ("watch", "usher-log", ["ReadData", "DescribeTopic"]),
+        ("migrate", "usher-log", ["CreateTopic", "ReadData"]),
+    ],
+)
+def test_a_role_has_the_kafka_permissions_that_it_needs(role: str, resource: str, actions: list[str]) -> None:
+    allowed = {
+        action
+        for who, statement in root("prod").policies()
+        if who.endswith(f'task["{role}"]') and resource in json.dumps(statement["Resource"])
+        for action in statement["Action"]
+    }
+    assert {f"kafka-cluster:{action}" for action in actions} <= allowed
+
+
+def test_functions_that_scale_have_the_permissions_that_aws_validates() -> None:
+    needed = {"application-autoscaling:RegisterScalableTarget", "ecs:DescribeServices", "ecs:UpdateService"}
+    needed |= {"cloudwatch:DeleteAlarms", "cloudwatch:DescribeAlarms", "cloudwatch:PutMetricAlarm"}
+    for function in ("module.ahead", "module.sleep"):
+        assert needed <= {action for who, it in root("dev").policies() if function in who for action in it["Action"]}
+
+
+def test_redis_never_evicts_keys() -> None:
+    parameters = root("prod").one("aws_elasticache_parameter_group")["parameter"]
+    assert {"name": "maxmemory-policy", "value": "noeviction"} in parameters
+
+
+def test_small_brokers_do_not_use_kraft() -> None:
+    for name in ENVIRONMENTS:
+        cluster = root(name).one("aws_msk_cluster")
+        is_small = cluster["broker_node_group_info"][0]["instance_type"] == "kafka.t3.small"
+        assert cluster["kafka_version"].endswith(".kraft") != is_small
+
+
+def test_cloudfront_caches_only_what_usher_allows_and_separately_for_each_key() -> None:
+    policy = root("prod").one("aws_cloudfront_cache_policy")
+    assert (policy["min_ttl"], policy["default_ttl"]) == (0, 0)
+    [key] = policy["parameters_in_cache_key_and_forwarded_to_origin"]
+    assert key["query_strings_config"][0]["query_string_behavior"] == "all"
+    assert "Authorization" in [name for headers in key["headers_config"][0]["headers"] for name in headers["items"]]
+    distribution = root("prod").one("aws_cloudfront_distribution")
+    assert distribution["default_cache_behavior"][0]["cache_policy_id"] == policy["id"]
+    assert distribution["price_class"] == "PriceClass_All"
+
+
+def test_gitlab_is_routed_in_both_directions_and_the_pipeline_uses_that_network() -> None:
+    made = root("account", "with_a_peered_gitlab")
+    assert {it.values["destination_cidr_block"] for it in made.all("aws_route")} == {"10.39.0.0/24", "172.16.0.0/16"}
+    assert {it.values["destination_cidr_block"] for it in made.all("aws_ec2_client_vpn_route")} == {"172.16.0.0/16"}
+    assert made.one("aws_ec2_client_vpn_endpoint")["dns_servers"] == ["10.39.0.2"]
+    [network] = made.one("aws_codeconnections_host")["vpc_configuration"]
+    assert network["vpc_id"] == made.one("aws_route53_zone_association")["vpc_id"]

@@ -57,8 +57,8 @@ def test_asleep_nothing_runs_and_nothing_wakes_it() -> None:
 def test_awake_all_is_as_before() -> None:
     before = state()
     sleep.handler({"act": "sleep"}, None)
-    for _ in range(2):
-        sleep.handler({"act": "wake"}, None)
+    for found in ("stopped", "available"):
+        assert sleep.handler({"act": "wake"}, None)["database"] == found
         assert state() == before
 
 

@@ -1,0 +1,127 @@
+"""Local servers, configured from what Terraform would create."""
+
+import fnmatch
+import os
+import shutil
+import signal
+import subprocess
+import tempfile
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any
+
+from pg8000.native import Connection, literal
+
+from applied import Root
+from processes import Process, free_port, is_listening
+
+# Postgres refuses to run as root.
+UNPRIVILEGED: dict[str, Any] = {"user": "nobody"} if os.geteuid() == 0 else {}
+
+
+class Postgres:
+    """The deployed major version. As on RDS, the administrator is no superuser, and there is a role `rds_iam`."""
+
+    def __init__(self, cleanup: ExitStack, version: str, backup_of: "Postgres | None" = None) -> None:
+        self.port, self.password = free_port(), os.urandom(16).hex()
+        self.home = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="usher-postgres-")))
+        if UNPRIVILEGED:
+            shutil.chown(self.home, UNPRIVILEGED["user"])
+        self.bin: Path = backup_of.bin if backup_of else self._install(version)
+        if backup_of:
+            self._run("pg_basebackup", "-Ddata", "-h127.0.0.1", f"-p{backup_of.port}", "-Urdsadmin", "-cfast", "-N")
+        else:
+            self._run("initdb", "-Ddata", "-Urdsadmin", "--encoding=UTF8", "--locale=C", "--no-sync")
+            rules = ["all rdsadmin 127.0.0.1/32 trust", "replication rdsadmin 127.0.0.1/32 trust"]
+            # Stands in for a valid IAM token.
+            rules += ["all usher_analyst_iam 127.0.0.1/32 trust", "all all 127.0.0.1/32 scram-sha-256"]
+            (self.home / "data/pg_hba.conf").write_text("".join(f"host {rule}\n" for rule in rules))
+        command = [f"{self.bin}/postgres", "-Ddata", f"-p{self.port}", "-h127.0.0.1", "-k", "", "-F"]
+        self.process = Process(cleanup, self.home / "log", command, cwd=self.home, **UNPRIVILEGED)
+        cleanup.callback(self.stop)
+        self.process.until(lambda: "ready to accept connections" in self.process.log.read_text(), "Postgres")
+        with self.connect("rdsadmin", database="postgres") as superuser:
+            if not backup_of:
+                superuser.run("CREATE ROLE rds_iam")
+                superuser.run("CREATE ROLE rds_superuser ADMIN rdsadmin")
+                superuser.run("CREATE ROLE postgres LOGIN CREATEROLE CREATEDB IN ROLE rds_superuser")
+                superuser.run("GRANT rds_iam TO rds_superuser WITH ADMIN OPTION")
+                superuser.run("CREATE DATABASE usher OWNER postgres")
+            superuser.run(f"ALTER ROLE postgres PASSWORD {literal(self.password)}")
+
+    def connect(self, user: str, password: str | None = None, database: str = "usher") -> Connection:
+        return Connection(user, password=password, host="127.0.0.1", port=self.port, database=database)
+
+    def stop(self) -> None:
+        """Ends it at once, with its child processes."""
+        self.process.child.send_signal(signal.SIGQUIT)
+        self.process.child.wait()
+
+    def _install(self, version: str) -> Path:
+        debian = Path(f"/usr/lib/postgresql/{version}/bin")
+        if debian.exists():
+            return debian
+        assert shutil.which("micromamba"), f"install Debian's postgresql-{version}, or micromamba"
+        # Not into the user's cache, which `nobody` cannot read.
+        create = ["micromamba", "create", "-qy", "-c", "conda-forge", "-p", f"{self.home}/conda"]
+        subprocess.run([*create, f"postgresql={version}"], check=True, stdout=subprocess.DEVNULL)
+        return self.home / "conda/bin"
+
+    def _run(self, program: str, *arguments: str) -> None:
+        done = subprocess.run(
+            [self.bin / program, *arguments], cwd=self.home, capture_output=True, check=False, **UNPRIVILEGED
+        )
+        assert done.returncode == 0, done.stderr
+
+
+class Redis:
+    """Redis with ElastiCache's parameters."""
+
+    def __init__(self, cleanup: ExitStack, made: Root, folder: Path) -> None:
+        self.port = free_port()
+        self.rights = {it.values["user_name"]: it.values["access_string"] for it in made.all("aws_elasticache_user")}
+        command = ["redis-server", "--bind", "127.0.0.1", "--port", str(self.port), "--save", "", "--maxmemory", "1gb"]
+        for parameter in made.one("aws_elasticache_parameter_group")["parameter"]:
+            command += [f"--{parameter['name']}", parameter["value"]]
+        Process(cleanup, folder / "redis.log", command, cwd=folder).until(lambda: is_listening(self.port), "Redis")
+
+    def add_user(self, username: str, password: str) -> None:
+        command = ["ACL", "SETUSER", username, "reset", f">{password}", *self.rights[username].split()]
+        assert subprocess.check_output(["redis-cli", "-p", str(self.port), *command], text=True) == "OK\n"
+
+
+def load_balancer(cleanup: ExitStack, made: Root, ports: dict[str, int], folder: Path) -> str:
+    """Starts Caddy with the listener's rules, and returns its URL. `ports` are the services' local ports."""
+    upstreams = {
+        target["target_group_arn"]: ports[service.values["name"]]
+        for service in made.all("aws_ecs_service")
+        for target in service.values["load_balancer"]
+    }
+    forwarded_for = "{http.request.header.X-Forwarded-For}"
+    if made.one("aws_lb")["xff_header_processing_mode"] != "preserve":
+        forwarded_for += ", 198.51.100.7"  # CloudFront's address
+
+    def handler(action: dict[str, Any]) -> str:
+        if action["type"] == "fixed-response":
+            return f"respond {action['fixed_response'][0]['status_code']}"
+        upstream = upstreams[action["target_group_arn"]]
+        return f'reverse_proxy 127.0.0.1:{upstream} {{\nheader_up X-Forwarded-For "{forwarded_for}"\n}}'
+
+    matchers, handlers = [], []
+    for rule in sorted((it.values for it in made.all("aws_lb_listener_rule")), key=lambda it: it["priority"]):
+        matchers.append(f"@rule{rule['priority']} {{")
+        for condition in rule["condition"]:
+            matchers += [f"method {' '.join(it['values'])}" for it in condition["http_request_method"]]
+            for paths in condition["path_pattern"]:
+                patterns = "|".join(f"^{fnmatch.translate(path)}" for path in paths["values"])
+                matchers.append("path_regexp " + patterns.replace("\\Z", "$"))
+        matchers.append("}")
+        handlers.append(f"route @rule{rule['priority']} {{\n{handler(rule['action'][0])}\n}}")
+    handlers.append(handler(made.one("aws_lb_listener")["default_action"][0]))
+    port = free_port()
+    site = [f"http://:{port} {{", "bind 127.0.0.1", *matchers, "route {", *handlers, "}", "}"]
+    (folder / "Caddyfile").write_text("\n".join(["{", "admin off", "}", *site]))
+    environment = {"PATH": os.environ["PATH"], "HOME": str(folder)}
+    caddy = Process(cleanup, folder / "caddy.log", ["caddy", "run"], cwd=folder, env=environment)
+    caddy.until(lambda: is_listening(port), "Caddy")
+    return f"http://127.0.0.1:{port}"

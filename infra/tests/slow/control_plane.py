@@ -1,0 +1,143 @@
+"""A local stand-in for what infra/failover calls and moto cannot do: ECS that runs tasks, and `terraform apply`.
+
+Services and task definitions come from Terraform's mocked runs, and tasks are real usher processes.
+"""
+
+import json
+import re
+import threading
+from collections.abc import Callable
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+from typing import Any
+
+from applied import Root, root
+from deployment import SERVING, Deployment
+from processes import Process
+
+Document = dict[str, Any]
+
+
+class ControlPlane(HTTPServer):
+    """The standby's region. The primary's region does not respond."""
+
+    def __init__(self, primary: Deployment, create: Callable[[Root], Deployment], folder: Path) -> None:
+        """`create` starts the standby's servers. `folder` is its Terraform root."""
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.primary, self.create, self.folder = primary, create, folder
+        self.standby: Deployment | None = None
+        self.definitions: dict[str, Document] = {}
+        self.services: dict[str, Document] = {}
+        self.processes: dict[str, Process] = {}
+        self.aliases: list[str] = []
+        self.calls: list[str] = []
+        self.after_call: Callable[[str], None] = lambda _: None
+        self._load(root("dr", "asleep"))
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def terraform(self, command: str) -> Document:
+        if command == "apply":
+            variables = json.loads((self.folder / "failover.auto.tfvars.json").read_text())
+            made = root("dr", "serving" if variables["answers_for_domain"] else "awake")
+            self.standby = self.standby or self.create(made)
+            self._load(made)
+        return {name: {"value": value} for name, value in self.made.outputs.items()}
+
+    def ecs(self, action: str, asked: Document) -> Document:
+        match action:
+            case "DescribeServices":
+                return {"services": [self._describe(name) for name in asked["services"] if name in self.services]}
+            case "DescribeTaskDefinition":
+                return {"taskDefinition": self.definitions[asked["taskDefinition"]]}
+            case "RegisterTaskDefinition":
+                arn = f"{asked['family']}:{len(self.definitions)}"
+                self.definitions[arn] = self.definitions[asked["family"]] = asked
+                return {"taskDefinition": {"taskDefinitionArn": arn}}
+            case "UpdateService":
+                self._update(asked["service"], asked)
+                return {}
+            case "RunTask":
+                role = self.definitions[asked["taskDefinition"]]["family"].rpartition("-")[2]
+                self._start(role, asked["taskDefinition"])
+                return {"tasks": [{"taskArn": role}]}
+            case "DescribeTasks":
+                code = self.processes[asked["tasks"][0]].child.poll()
+                status = "RUNNING" if code is None else "STOPPED"
+                return {"tasks": [{"lastStatus": status, "containers": [{"name": "usher", "exitCode": code}]}]}
+        raise NotImplementedError(action)
+
+    def _load(self, made: Root) -> None:
+        self.made = made
+        for it in (it.values for it in made.all("aws_ecs_task_definition")):
+            containers = json.loads(it["container_definitions"])
+            self.definitions.setdefault(it["family"], {"family": it["family"], "containerDefinitions": containers})
+        for service in made.all("aws_ecs_service"):
+            name, cluster = service.values["name"], "usher-dr-log" if "log_copy" in service.address else "usher-dr"
+            # Terraform ignores later changes to the counts of usher's roles, but not of the follower.
+            if name not in self.services or name == "follow":
+                self.services[name] = {
+                    "serviceName": name,
+                    "clusterArn": f"cluster/{cluster}",
+                    "taskDefinition": f"{cluster}-{name}",
+                    "networkConfiguration": {},
+                }
+                self._update(name, {"desiredCount": service.values["desired_count"]})
+
+    def _update(self, name: str, changes: Document) -> None:
+        service = self.services[name]
+        service |= {key: changes[key] for key in ("taskDefinition", "desiredCount") if key in changes}
+        if name in SERVING or name == "follow":
+            if name in self.processes:
+                self.processes.pop(name).kill()
+            if service["desiredCount"]:
+                self._start(name, service["taskDefinition"])
+
+    def _start(self, role: str, definition: str) -> None:
+        network = self.primary if role == "follow" else self.standby
+        assert network
+        copy = self.folder / "efs" if role in ("follow", "restore") else None
+        self.processes[role] = network.start(role, self.definitions[definition]["containerDefinitions"][0], copy)
+
+    def _describe(self, name: str) -> Document:
+        runs = name in self.processes and self.processes[name].child.poll() is None
+        state = "IN_PROGRESS" if runs else "FAILED"
+        if runs and name in SERVING and self.standby and self.standby.is_healthy(name):
+            state = "COMPLETED"
+        deployment = {"taskDefinition": self.services[name]["taskDefinition"], "rolloutState": state}
+        return self.services[name] | {"runningCount": int(runs), "deployments": [deployment]}
+
+
+class Handler(BaseHTTPRequestHandler):
+    """Speaks the protocols of ECS and CloudFront."""
+
+    server: ControlPlane
+
+    def do_POST(self) -> None:
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        if f"/{self.server.primary.region}/" in self.headers.get("Authorization", ""):
+            return
+        if action := self.headers.get("X-Amz-Target", "").rpartition(".")[2]:
+            asked = json.loads(body)
+            call = " ".join([action, asked.get("service") or asked.get("taskDefinition", "").partition(":")[0]])
+            self._respond(call, json.dumps(self.server.ecs(action, asked)))
+        else:
+            self._respond(f"terraform {self.path[1:]}", json.dumps(self.server.terraform(self.path[1:])))
+
+    def do_GET(self) -> None:
+        items = "".join(f"<CNAME>{alias}</CNAME>" for alias in self.server.aliases)
+        config = f"<DistributionConfig><Aliases><Items>{items}</Items></Aliases></DistributionConfig>"
+        self._respond("GetDistributionConfig", config)
+
+    def do_PUT(self) -> None:
+        self.server.aliases += re.findall(r"/associate-alias\?Alias=(.+)", self.path)
+        self._respond("AssociateAlias", "")
+
+    def _respond(self, call: str, body: str) -> None:
+        self.server.calls.append(call)
+        self.server.after_call(call)
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(body.encode())
+
+    def log_message(self, *_: object) -> None:
+        """Logs nothing."""

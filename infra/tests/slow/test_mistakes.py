@@ -1,0 +1,55 @@
+"""Each of these mistakes in the configuration makes a test of infra/check fail."""
+
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from workspace import INFRA
+
+# The test that must fail, with the file in modules/, what is replaced there, and with what. Mistakes that cannot affect
+# each other's tests are made together, because every run of Terraform is slow.
+MISTAKES = {
+    "rules": {
+        "redis_never_evicts": ("redis/main.tf", "noeviction", "allkeys-lru"),
+        "kafka_permissions": (
+            "services/access.tf",
+            "write_topic, Resource = local.log",
+            "read_topic, Resource = local.log",
+        ),
+        "cloudfront_caches": ("edge/main.tf", '["Authorization"]', '["Accept"]'),
+        "security_groups": ("firewall/flows.json", '"query", "to": "redis"', '"watch", "to": "redis"'),
+        "nothing_starts": ("services/main.tf", "var.start ?", "true ?"),
+        "are_guarded": ("region/main.tf", "[module.kafka.arn, ", "["),
+        "is_replicated": (
+            "secrets/main.tf",
+            'contains(["postgres", "redis"]',
+            'contains(["postgres", "redis", "pass"]',
+        ),
+    },
+    "routing": {
+        "queues_books": ("load-balancer/main.tf", 'role["query"].arn', 'role["command"].arn'),
+        "rate_limit": ("load-balancer/main.tf", '"preserve"', '"append"'),
+    },
+    "health check": {"queues_books": ("load-balancer/main.tf", '"/health/ready"', '"/nowhere"')},
+}
+
+
+@pytest.mark.parametrize("group", MISTAKES)
+def test_mistakes_fail_the_checks(group: str, tmp_path: Path) -> None:
+    shutil.copytree(INFRA, tmp_path / "infra", ignore=shutil.ignore_patterns(".*", "__pycache__"))
+    for name in ("compose", "docs"):
+        (tmp_path / name).symlink_to(INFRA.parent / name)
+    for file, right, wrong in MISTAKES[group].values():
+        path = tmp_path / "infra/modules" / file
+        assert path.read_text().count(right) == 1
+        path.write_text(path.read_text().replace(right, wrong))
+    command = ["pytest", "-vv", "--tb=no", "-k", " or ".join(MISTAKES[group])]
+    report = subprocess.run(command, cwd=tmp_path / "infra", capture_output=True, text=True, check=False).stdout
+    for test in MISTAKES[group]:
+        # A failed assertion, and not an error of Terraform or of a tool.
+        failure = re.search(rf"^(FAILED|ERROR) \S*{test}\S* - (AssertionError|assert).*", report, re.MULTILINE)
+        assert failure, report
+        print(failure[0][:250])

@@ -1,0 +1,43 @@
+"""What a failover relies on. tests/slow/test_failover.py runs one."""
+
+import runpy
+
+from applied import Root, root
+from workspace import INFRA
+
+
+def guarded(made: Root) -> set[str]:
+    return {it for guard in made.resources if ".guard" in guard.address for it in guard.values["triggers_replace"]}
+
+
+def test_the_log_its_backups_and_the_keys_are_guarded() -> None:
+    for made in (root("prod"), root("dr")):
+        rings = [it.values for it in made.all("aws_secretsmanager_secret") if it.values["name"].endswith("/receipt")]
+        needed = [made.one("aws_msk_cluster"), made.one("aws_db_instance"), made.all("aws_kms_key")[0].values, *rings]
+        assert {it["arn"] for it in needed} <= guarded(made)
+    standby = root("dr", "asleep")
+    backups = standby.one("aws_db_instance_automated_backups_replication")["id"]
+    assert guarded(standby) == {standby.one("aws_efs_file_system")["arn"], standby.one("aws_kms_key")["arn"], backups}
+    assert not guarded(root("dev"))
+
+
+def test_every_secret_but_the_passwords_is_replicated_and_restored() -> None:
+    secrets = {it.values["name"]: it.values["replica"] for it in root("prod").all("aws_secretsmanager_secret")}
+    needed = {name for name in secrets if not name.endswith(("/postgres", "/redis"))}
+    assert {name for name, replicas in secrets.items() if replicas} == needed
+    assert {f"usher-prod/{name}" for name in runpy.run_path(str(INFRA / "failover"))["REPLICATED"]} == needed
+
+
+def test_nothing_starts_before_the_restore() -> None:
+    made = root("dr", "awake")
+    assert {it.values["desired_count"] for it in made.all("aws_ecs_service")} == {0}
+    assert {it.values["service_namespace"] for it in made.all("aws_appautoscaling_target")} == {"kafka"}
+
+
+def test_the_standby_owns_none_of_prods_dns_records() -> None:
+    assert not [it.address for it in root("dr", "serving").resources if it.type == "aws_route53_record"]
+
+
+def test_the_standby_reads_the_replica_of_datadogs_key() -> None:
+    logs = dict(root("dr", "serving").containers())["command"]["logConfiguration"]
+    assert logs["secretOptions"][0]["valueFrom"] == "arn:aws:secretsmanager:eu-west-1:123456789012:secret:datadog"
