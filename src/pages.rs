@@ -24,6 +24,7 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; i
      require-trusted-types-for 'script'; trusted-types worker";
 /// A new version is seen at once; what is unchanged is not sent again.
 const CACHE: &str = "public, max-age=0, must-revalidate";
+const IMMUTABLE: &str = "public, max-age=31536000, immutable";
 
 /// A file with its kind and ETag.
 struct File {
@@ -67,6 +68,15 @@ static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
         Some(File::new(&format!("{folder}/{name}"), kind, file.contents_utf8()?))
     };
     FOLDERS.iter().flat_map(|(folder, dir)| dir.files().filter_map(|file| embedded(folder, file))).collect()
+});
+
+/// A hash of all files. Visitors' pages load them from `/web/v-{hash}/`, which relative imports inherit.
+static VERSION: LazyLock<String> = LazyLock::new(|| {
+    let all: Vec<u8> =
+        FILES.iter().flat_map(|file| [file.name.as_bytes(), file.etag.as_bytes()].concat()).collect();
+    let hash = etag::of(&all);
+    let hash = hash.as_bytes().iter().copied().map(char::from).filter(char::is_ascii_alphanumeric);
+    format!("v-{}", hash.take(16).collect::<String>())
 });
 
 impl File {
@@ -124,6 +134,10 @@ fn filled(name: &'static str, settings: &Pages) -> File {
     let link = |name| format!("<link rel=\"modulepreload\" href=\"/web/{name}\">\n");
     text = text
         .replace("</head>", &format!("{}</head>", modules(&text).into_iter().map(link).collect::<String>()));
+    // The door's service worker stores the console's files under their plain names.
+    if name != CONSOLE {
+        text = text.replace("=\"/web/", &format!("=\"/web/{}/", *VERSION));
+    }
     for (name, value) in [
         ("payment-url", settings.payment_url.as_str()),
         ("continue-url", &settings.continue_url),
@@ -169,11 +183,19 @@ pub(crate) fn router(settings: &Pages) -> Router {
         )
 }
 
-fn send(name: &str, headers: &HeaderMap) -> Response {
-    match File::find(name) {
-        Some(file) => send_file(file, headers),
-        None => Problem::not_found("there is no such page").into_response(),
+/// During a rolling release, a page from another release asks for its own version. It gets this release's
+/// file, but not as immutable, so that no cache keeps it under the wrong hash.
+fn send(path: &str, headers: &HeaderMap) -> Response {
+    let (version, name) =
+        path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", path));
+    let Some(file) = File::find(name) else {
+        return Problem::not_found("there is no such page").into_response();
+    };
+    let mut response = send_file(file, headers);
+    if version == *VERSION {
+        response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(IMMUTABLE));
     }
+    response
 }
 
 fn send_file(file: &File, headers: &HeaderMap) -> Response {
@@ -271,6 +293,27 @@ mod tests {
         assert_eq!(get_at("/web/shared/words.js", Some(&etag)).await.status(), StatusCode::NOT_MODIFIED);
     }
 
+    #[tokio::test]
+    async fn visitors_pages_load_immutable_files() {
+        for name in ["openings/openings.html", "waiting-room/waiting-room.html"] {
+            let page = filled(name, &Pages::default()).text;
+            let paths: Vec<_> = quoted(&page, "=\"/web/").map(|path| format!("/web/{path}")).collect();
+            assert!(paths.len() > 3, "{page}");
+            for path in paths {
+                assert_eq!(get_at(&path, None).await.headers()[header::CACHE_CONTROL], IMMUTABLE, "{path}");
+            }
+        }
+    }
+
+    #[tokio::test]
+    async fn a_page_of_another_release_gets_its_files_but_no_cache_keeps_them() {
+        for path in ["/web/v-another/shared/words.js", "/web/shared/words.js"] {
+            let response = get_at(path, None).await;
+            assert_eq!(response.status(), StatusCode::OK, "{path}");
+            assert_eq!(response.headers()[header::CACHE_CONTROL], CACHE, "{path}");
+        }
+    }
+
     #[test]
     fn every_file_of_the_pages_is_served() {
         let list = |dir| std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
@@ -319,7 +362,8 @@ mod tests {
     #[test]
     fn a_page_names_every_script_that_it_will_ask_for() {
         let page = filled("waiting-room/waiting-room.html", &Pages::default()).text;
-        let named: Vec<_> = quoted(&page, "<link rel=\"modulepreload\" href=\"/web/").collect();
+        let preload = format!("<link rel=\"modulepreload\" href=\"/web/{}/", *VERSION);
+        let named: Vec<_> = quoted(&page, &preload).collect();
         assert!(
             named.contains(&"waiting-room/waiting-room.js") && named.contains(&"seats/cells.js"),
             "{named:?}"
