@@ -14,10 +14,12 @@ use opentelemetry_proto::tonic::common::v1::any_value::Value;
 use opentelemetry_proto::tonic::trace::v1::Span;
 use prost::Message;
 use tokio::net::TcpListener;
+use uuid::Uuid;
 
 use crate::crowd::Visitor;
 use crate::log;
 use crate::machine;
+use crate::process::OPERATOR_KEY;
 use crate::roles::{PARTITIONS, Roles};
 use crate::servers::Deployment;
 
@@ -104,6 +106,38 @@ async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
 
     let line = format!("trace_id={}", command.simple());
     assert!(roles.commands[0].log().contains(&line), "log lines name the trace");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_command_with_an_api_key_joins_its_callers_trace_and_a_visitors_does_not() {
+    let _permit = machine::beside_others().await;
+    let collector = Collector::open().await;
+    let mut place = Deployment::new().await;
+    place.tell(&[
+        ("USHER_TRACE__OTLP_ENDPOINT", collector.endpoint.clone()),
+        ("USHER_TRACE__SAMPLE_RATIO", "0".to_owned()),
+    ]);
+    let roles = Roles::start(&place, 1).await;
+    let doors = roles.doors("premiere-2026");
+    doors.schedule(40, 10).await;
+    let opening = format!("{}/v1/openings/premiere-2026", doors.commands[0]);
+    let (client, traceparent) =
+        (reqwest::Client::new(), format!("00-{}-{}-01", "ab".repeat(16), "cd".repeat(8)));
+
+    let join = client.put(format!("{opening}/tickets/{}", Visitor::new().ticket));
+    assert_eq!(join.header("traceparent", &traceparent).send().await.unwrap().status(), 201);
+    let close = client
+        .post(format!("{opening}/close"))
+        .bearer_auth(OPERATOR_KEY)
+        .header("idempotency-key", Uuid::new_v4().to_string());
+    close.header("traceparent", &traceparent).send().await.unwrap().error_for_status().unwrap();
+
+    // Spans are exported in order, so the join's would have come first.
+    let steps = collector.steps_of(&[0xab; 16], 1).await;
+    let [(_, span)] = &steps[..] else { panic!("{steps:#?}") };
+    assert_eq!(span.name, "close");
+    assert_eq!(span.parent_span_id, [0xcd; 8]);
+    assert!(span.attributes.iter().any(|attribute| attribute.key == "usher.command_id"));
 }
 
 #[tokio::test(flavor = "multi_thread")]

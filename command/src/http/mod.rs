@@ -46,7 +46,7 @@ pub use rate_limit::JoinRateLimits;
 use forward::Forwarding;
 use relay::Relay;
 use usher_opening::{Command, Request};
-use usher_trace::{Stage, Step};
+use usher_trace::Step;
 
 use crate::claims::Claims;
 use crate::draw_keys::DrawKeys;
@@ -105,7 +105,7 @@ impl CommandState {
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {
             self.writers.sign_of_life(opening, ticket);
         }
-        let step = Step::begin(id, Stage::Request(command.name()));
+        let step = Step::request(id, command.name(), !matches!(actor, Actor::Visitor(_)));
         let request = Request { id, digest, actor, now: Timestamp::default(), command };
         let deciding = self.writers.decide(opening.clone(), request);
         Ok(async move {
@@ -116,6 +116,13 @@ impl CommandState {
             }
             reply
         })
+    }
+}
+
+async fn in_callers_trace(request: axum::extract::Request, next: axum::middleware::Next) -> Response {
+    match usher_trace::Caller::of(request.headers()) {
+        Some(caller) => caller.scope(next.run(request)).await,
+        None => next.run(request).await,
     }
 }
 
@@ -150,6 +157,10 @@ pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, Ope
     openapi::complete(&mut openapi);
     let limits = state.join_rates;
     // A layer costs something on each request: there are those that do something.
+    let router = match usher_trace::is_on() {
+        true => router.layer(axum::middleware::from_fn(in_callers_trace)),
+        false => router,
+    };
     // Joins are counted where they are decided: each once, whichever way it came.
     let router = match limits.limit_openings() {
         true => router.layer(from_fn_with_state(Arc::clone(&limits), rate_limit::by_opening)),

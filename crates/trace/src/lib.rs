@@ -8,6 +8,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used))]
 
+mod caller;
 mod collector;
 mod deprecated;
 mod sample;
@@ -15,12 +16,13 @@ mod sample;
 use std::sync::OnceLock;
 use std::time::{Duration, SystemTime};
 
-use opentelemetry::trace::{SpanContext, SpanId, SpanKind, Status, TraceFlags, TraceId, TraceState};
+use opentelemetry::trace::{Link, SpanContext, SpanId, SpanKind, Status, TraceFlags, TraceId, TraceState};
 use opentelemetry::{InstrumentationScope, KeyValue};
 use opentelemetry_sdk::trace::{BatchSpanProcessor, SpanData, SpanEvents, SpanLinks, SpanProcessor};
 use tracing::info;
 use usher_events::ids::CommandId;
 
+pub use self::caller::Caller;
 pub use self::collector::CollectorError;
 #[allow(deprecated)]
 pub use self::deprecated::{Place, follows};
@@ -93,9 +95,19 @@ struct Begun {
     command: CommandId,
     stage: Stage,
     at: SystemTime,
+    caller: Option<SpanContext>,
 }
 
 impl Step {
+    /// The request for `command`, which also appears in its [`Caller`]'s trace. Only a `trusted` caller
+    /// can have that for a command that is not sampled, or visitors could flood the collector.
+    pub fn request(command: CommandId, name: &'static str, trusted: bool) -> Option<Self> {
+        let caller = caller::current();
+        (is_traced(command) || trusted && caller.is_some()).then(|| {
+            Self(Box::new(Begun { command, stage: Stage::Request(name), at: SystemTime::now(), caller }))
+        })
+    }
+
     /// The first step of `command`, or its next; none if it is not followed.
     pub fn begin(command: CommandId, stage: Stage) -> Option<Self> {
         is_traced(command).then(|| Self::begun(command, stage, SystemTime::now()))
@@ -103,15 +115,29 @@ impl Step {
 
     /// The same for one that began earlier.
     pub fn begun(command: CommandId, stage: Stage, at: SystemTime) -> Self {
-        Self(Box::new(Begun { command, stage, at }))
+        Self(Box::new(Begun { command, stage, at, caller: None }))
     }
 
     /// Tells the collector, and of a request the log lines too. `fault` is for
     /// what usher failed at, not for a refusal.
-    pub fn end(self, outcome: &'static str, fault: bool) {
-        let Some(tracer) = tracer_for(self.0.command) else { return };
-        let (command, stage) = (self.0.command, self.0.stage);
+    pub fn end(mut self, outcome: &'static str, fault: bool) {
+        let Some(tracer) = TRACER.get() else { return };
+        let (command, stage, caller) = (self.0.command, self.0.stage, self.0.caller.take());
         let span = self.0.span(outcome, fault, tracer.scope.clone());
+        let is_sampled = tracer.sample.has(command);
+        if let Some(caller) = caller {
+            let mut child = span.clone();
+            let state = caller.trace_state().clone();
+            child.span_context =
+                SpanContext::new(caller.trace_id(), any_span(), TraceFlags::SAMPLED, false, state);
+            (child.parent_span_id, child.parent_span_is_remote) = (caller.span_id(), true);
+            child.attributes.push(KeyValue::new("usher.command_id", command.0.simple().to_string()));
+            child.links.links.extend(is_sampled.then(|| Link::with_context(span.span_context.clone())));
+            tracer.spans.on_end(child);
+        }
+        if !is_sampled {
+            return;
+        }
         if let Stage::Request(name) = stage {
             let took_ms =
                 span.end_time.duration_since(span.start_time).unwrap_or_default().as_secs_f64() * 1e3;

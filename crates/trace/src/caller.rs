@@ -1,0 +1,35 @@
+//! The caller's trace, from a request's `traceparent` header (W3C Trace Context).
+
+use http::HeaderMap;
+use opentelemetry::Context;
+use opentelemetry::propagation::TextMapPropagator;
+use opentelemetry::trace::{SpanContext, TraceContextExt};
+use opentelemetry_http::HeaderExtractor;
+use opentelemetry_sdk::propagation::TraceContextPropagator;
+
+tokio::task_local! {
+    static CURRENT: SpanContext;
+}
+
+/// The span in which a request was sent.
+#[derive(Debug)]
+pub struct Caller(SpanContext);
+
+impl Caller {
+    /// None unless `traceparent` is valid and sampled.
+    pub fn of(headers: &HeaderMap) -> Option<Self> {
+        let context =
+            TraceContextPropagator::new().extract_with_context(&Context::new(), &HeaderExtractor(headers));
+        let span = context.span().span_context().clone();
+        (span.is_valid() && span.is_sampled()).then_some(Self(span))
+    }
+
+    /// Runs a request's handler, whose commands then belong to this caller.
+    pub async fn scope<T>(self, handler: impl Future<Output = T>) -> T {
+        CURRENT.scope(self.0, handler).await
+    }
+}
+
+pub(crate) fn current() -> Option<SpanContext> {
+    CURRENT.try_with(SpanContext::clone).ok()
+}
