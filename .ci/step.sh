@@ -24,3 +24,7 @@ use_prebuilt() {
   command -v "$1" >/dev/null && return
   command -v micromamba >/dev/null && micromamba create --quiet --yes --prefix "$prefix" --channel conda-forge "$1=$2"
 }
+
+use_terraform() {
+  use_prebuilt terraform 1.15.5 || echo "terraform could not be installed" >&2
+}
