@@ -1,5 +1,6 @@
 """Runs a command of usher once, as one of its roles would run."""
 
+import os
 import time
 from collections.abc import Callable
 from typing import Any
@@ -10,6 +11,12 @@ WITHIN_S = 2700
 
 class Refused(Exception):
     """Why it did not work. What ran before still runs."""
+
+
+def honour_aws_region() -> None:
+    """Terraform and the AWS CLI read AWS_REGION, but boto3 reads only AWS_DEFAULT_REGION."""
+    if region := os.environ.get("AWS_REGION"):
+        os.environ["AWS_DEFAULT_REGION"] = region
 
 
 def run(ecs: Any, service: Any, definition: str, command: list[str] | None = None) -> None:

@@ -2,7 +2,10 @@
 
 import io
 import json
+import os
 import runpy
+import subprocess
+import sys
 from typing import Any
 
 import boto3
@@ -163,3 +166,19 @@ def test_a_release_at_night_wakes_dev_and_waits_for_its_database(monkeypatch: py
     [pipeline] = root("account", "with_github").all("aws_codepipeline")
     [dev] = [stage for stage in pipeline.values["stage"] if stage["name"] == "dev"]
     assert "--wake" in dev["action"][0]["configuration"]["EnvironmentVariables"]
+
+
+@pytest.mark.usefixtures("aws")
+@pytest.mark.parametrize("command", [["release", "elsewhere"], ["run", "elsewhere", "command"]])
+def test_the_scripts_work_in_the_region_that_aws_region_names(command: list[str]) -> None:
+    boto3.client("ecs", region_name="eu-west-1").create_cluster(clusterName="elsewhere")
+    environment = {name: value for name, value in os.environ.items() if name != "AWS_DEFAULT_REGION"}
+    done = subprocess.run(
+        [sys.executable, *command],
+        cwd=INFRA,
+        env=environment | {"AWS_REGION": "eu-west-1"},
+        text=True,
+        capture_output=True,
+        check=False,
+    )
+    assert "elsewhere has no service command" in done.stderr

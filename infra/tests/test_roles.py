@@ -1,6 +1,5 @@
 """prod's roles serve visitors through a proxy that has the load balancer's rules."""
 
-import gzip
 import json
 import os
 import re
@@ -94,8 +93,9 @@ def test_the_scaling_function_can_read_the_list_of_openings(prod: Deployment, op
 
 def test_the_cost_model_has_the_size_of_the_waiting_room(prod: Deployment) -> None:
     page = request("GET", f"{prod.url}/openings/concert").body
-    files = [request("GET", prod.url + path) for path in set(re.findall(r'(?:src|href)="(/web/[^"]+)"', page.decode()))]
-    measured = (len(files) + 1, sum(len(gzip.compress(body)) for body in [page, *(it.body for it in files)]) / 1000)
+    paths = ["/openings/concert", *set(re.findall(r'(?:src|href)="(/web/[^"]+)"', page.decode()))]
+    sent = [request("GET", prod.url + path, headers={"Accept-Encoding": "gzip"}).body for path in paths]
+    measured = (len(sent), sum(map(len, sent)) / 1000)
     modelled = re.search(r"PAGE_REQUESTS, PAGE_KB = (\d+), (\d+)", (INFRA / "costs").read_text())
     assert modelled
     assert measured == pytest.approx([int(number) for number in modelled.groups()], rel=0.2), "update infra/costs"

@@ -33,7 +33,7 @@ locals {
       { Action = ["ecs:DescribeTaskDefinition", "ecs:RegisterTaskDefinition"], Resource = "*" },
       {
         Action    = ["iam:PassRole"]
-        Resource  = [for name in ["dev", "prod*", "dr-log"] : "arn:aws:iam::${local.account}:role/usher-${name}-*"]
+        Resource  = [for name in ["dev", "prod*", "dr*-log"] : "arn:aws:iam::${local.account}:role/usher-${name}-*"]
         Condition = { StringEquals = { "iam:PassedToService" = "ecs-tasks.amazonaws.com" } }
       },
     ]
