@@ -16,10 +16,10 @@ use usher_http::compressed::Compressed;
 use usher_http::etag;
 use usher_http::problem::Problem;
 
-/// Scripts, styles and pictures come from here alone, nothing is inline, and
+/// Scripts and styles come from here alone, posters over HTTPS, nothing is inline, and
 /// nobody frames a page. The only scripts that a page names are its workers: for
 /// notifications, and for a door without a network.
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https:; \
      connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'; \
      require-trusted-types-for 'script'; trusted-types worker";
 /// A new version is seen at once; what is unchanged is not sent again.

@@ -6,6 +6,7 @@ use crate::ids::{
     BookingId, CheckInId, ExtensionId, HoldId, PaymentId, PaymentReference, RefundId, SeatId, ShowingId,
     Ticket,
 };
+use crate::prices::Fares;
 use crate::time::Timestamp;
 
 /// A hold whose seats are free again.
@@ -36,6 +37,9 @@ pub struct SeatsHeld {
     pub expires_at: Timestamp,
     /// When the visit ends now; never before the hold.
     pub leave_by: Timestamp,
+    /// Ticket types, and prices that differ from the plan's.
+    #[serde(default, skip_serializing_if = "Fares::is_empty")]
+    pub fares: Fares,
 }
 
 /// A held set was exchanged for another.
@@ -55,6 +59,9 @@ pub struct HoldSwapped {
     pub seats: Vec<SeatId>,
     /// Until when; unchanged by the swap.
     pub expires_at: Timestamp,
+    /// Those of `freed` and `seats`.
+    #[serde(default, skip_serializing_if = "Fares::is_empty")]
+    pub fares: Fares,
 }
 
 /// A hold lasts longer.
@@ -85,6 +92,9 @@ pub struct PaymentStarted {
     pub ticket: Ticket,
     /// Which payment.
     pub payment: PaymentId,
+    /// The hold's new deadline, if the payment is slow. The hold no longer ends with the visit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pay_by: Option<Timestamp>,
 }
 
 /// A payment ended without money.
@@ -98,9 +108,12 @@ pub struct PaymentEnded {
     pub ticket: Ticket,
     /// Which payment.
     pub payment: PaymentId,
+    /// The hold's new deadline, if this was its last slow payment. The hold ends with the visit again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expires_at: Option<Timestamp>,
 }
 
-/// The visitor gave a hold back.
+/// The visitor released a hold, or the shop released one with a slow payment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldReleased {
     /// When this was decided.
@@ -155,6 +168,9 @@ pub struct BookingConfirmed {
     /// What people read out, where one is given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
+    /// The hold's, with the amounts that the shop or the box office stated.
+    #[serde(default, skip_serializing_if = "Fares::is_empty")]
+    pub fares: Fares,
 }
 
 /// Seats of a booking are free again.
@@ -174,6 +190,12 @@ pub struct BookingCancelled {
     pub freed: Vec<SeatId>,
     /// The seats that stay booked; none: the whole booking is cancelled.
     pub remaining: Vec<SeatId>,
+    /// Those of `freed` and `remaining`.
+    #[serde(default, skip_serializing_if = "Fares::is_empty")]
+    pub fares: Fares,
+    /// Whether nothing was paid for `freed`, so that no refund is due.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unpaid: bool,
 }
 
 /// A booking has other seats of its showing: as many, at the same prices.
@@ -198,10 +220,12 @@ pub struct BookingMoved {
     /// Why those that it left are not sold again; none: they are free.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blocked: Option<String>,
+    /// Those of `left` and `seats`. Each seat of `taken` inherits from the seat at its index in `left`.
+    #[serde(default, skip_serializing_if = "Fares::is_empty")]
+    pub fares: Fares,
 }
 
-/// The guests of a booking came in. A second one for a booking comes only from a door
-/// that had no network.
+/// Guests of a booking came in. A second one for a seat comes only from a door that had no network.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckedIn {
     /// When this was decided.
@@ -218,6 +242,45 @@ pub struct CheckedIn {
     pub door: String,
     /// When they came in: before `at` where the door told it later.
     pub entered_at: Timestamp,
+    /// The seats whose guests came in; empty for the whole booking.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub seats: Vec<SeatId>,
+}
+
+/// Staff undid a check-in.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckInUndone {
+    /// When this was decided.
+    pub at: Timestamp,
+    /// Which check-in.
+    pub check_in: CheckInId,
+    /// The booking.
+    pub booking: BookingId,
+    /// Whose.
+    pub ticket: Ticket,
+    /// Of which showing.
+    pub showing: ShowingId,
+    /// The check-in's door.
+    pub door: String,
+    /// The check-in's time.
+    pub entered_at: Timestamp,
+}
+
+/// A booking has a new reference, and thus a new door code. The former ones no longer admit anyone.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CodeReplaced {
+    /// When this was decided.
+    pub at: Timestamp,
+    /// The booking.
+    pub booking: BookingId,
+    /// Whose.
+    pub ticket: Ticket,
+    /// The merchant's payment that was for it.
+    pub payment_reference: PaymentReference,
+    /// Of which showing.
+    pub showing: ShowingId,
+    /// The new reference.
+    pub reference: String,
 }
 
 /// Why a payment did not become a booking.
@@ -253,6 +316,12 @@ pub struct RefundDue {
     pub payment_reference: PaymentReference,
     /// Why.
     pub reason: RefundReason,
+    /// The seats that were paid for. None: the hold's, or unknown ones if the reason is `other-seats`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seats: Option<Vec<SeatId>>,
+    /// What was paid for them.
+    #[serde(default, skip_serializing_if = "Fares::is_empty")]
+    pub fares: Fares,
 }
 
 /// Money that had to go back has gone back, as staff or the shop say.

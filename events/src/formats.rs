@@ -14,62 +14,120 @@ use crate::policy::Policy;
 /// the first event, or version of one, that the last release cannot read.
 pub const NEWEST: u32 = 3;
 
+/// How an event relates to the formats.
+struct Needs {
+    /// The format that introduced its type.
+    first: u32,
+    /// Whether it uses what format 2 and format 3 added. None if that format has no new version of the type.
+    added: [Option<bool>; 2],
+}
+
+impl Needs {
+    fn format(&self) -> u32 {
+        (2..)
+            .zip(self.added)
+            .filter(|(_, used)| *used == Some(true))
+            .map(|(format, _)| format)
+            .fold(self.first, u32::max)
+    }
+}
+
 impl Event {
     /// The version that is written: the oldest that says all of it.
     pub fn version(&self) -> u32 {
-        let says_more = match self {
-            Self::OpeningScheduled(event) => {
-                is_of_format_2(&event.policy)
-                    || event.plans.values().any(|plan| !plan.is_of_format_1())
-                    || !event.titles.is_empty()
-                    || event.showings.iter().any(|showing| !is_of_format_1(showing))
-            }
-            Self::OpeningRescheduled(event) => !event.titles.is_empty(),
-            Self::SeatsUnblocked(event) => event.by_hand,
-            Self::PlanAdded(event) => !event.plan.is_of_format_1(),
-            Self::ShowingAdded(event) => !is_of_format_1(&event.showing),
-            Self::PolicyChanged(event) => {
-                is_of_format_2(&event.policy)
-                    || event.changed.iter().any(|rule| RULES_OF_FORMAT_2.contains(&rule.as_str()))
-            }
-            Self::RefundDue(event) => {
-                event.reason == RefundReason::TooManySeats || !event.payment_reference.is_of_format_1()
-            }
-            Self::BookingConfirmed(event) => !event.payment_reference.is_of_format_1(),
-            Self::BookingCancelled(event) => !event.payment_reference.is_of_format_1(),
-            _ => return self.newest_version(),
-        };
-        if says_more { self.newest_version() } else { self.newest_version() - 1 }
+        let unused = self.needs().added.into_iter().rev().flatten().take_while(|used| !used);
+        unused.fold(self.newest_version(), |version, _| version - 1)
     }
 
     /// The oldest format whose builds read this event as it is written.
     pub fn format(&self) -> u32 {
+        self.needs().format()
+    }
+
+    fn needs(&self) -> Needs {
+        let since = |first| Needs { first, added: [None, None] };
+        let in_3 = |first, used| Needs { first, added: [None, Some(used)] };
+        let in_both = |two, three| Needs { first: 1, added: [Some(two), Some(three)] };
         match self {
-            Self::PaymentStarted(_)
-            | Self::PaymentEnded(_)
-            | Self::ShowingChanged(_)
-            | Self::HallChanged(_)
-            | Self::HouseSeatsReleased(_)
-            | Self::BookingMoved(_)
-            | Self::CheckedIn(_)
-            | Self::RefundPaid(_) => 2,
-            Self::OpeningScheduled(_) | Self::PlanAdded(_) | Self::PolicyChanged(_) | Self::RefundDue(_) => {
-                self.version() - 1
+            Self::OpeningScheduled(event) => in_both(
+                is_of_format_2(&event.policy)
+                    || event.plans.values().any(|plan| !plan.is_of_format_1())
+                    || !event.titles.is_empty()
+                    || event.showings.iter().any(needs_2),
+                event.policy.max_payment_s.is_some()
+                    || event.poster.is_some()
+                    || event.plans.values().any(|plan| !plan.details.ticket_types.is_empty())
+                    || event.showings.iter().any(needs_3),
+            ),
+            Self::OpeningRescheduled(event) => in_both(!event.titles.is_empty(), event.poster.is_some()),
+            Self::PlanAdded(event) => {
+                in_both(!event.plan.is_of_format_1(), !event.plan.details.ticket_types.is_empty())
             }
-            Self::OpeningRescheduled(_)
-            | Self::ShowingAdded(_)
-            | Self::SeatsUnblocked(_)
-            | Self::BookingConfirmed(_)
-            | Self::BookingCancelled(_) => self.version(),
-            Self::KeysChanged(_) => 3,
-            _ => 1,
+            Self::ShowingAdded(event) => in_both(needs_2(&event.showing), needs_3(&event.showing)),
+            Self::ShowingChanged(event) => in_3(2, needs_3(&event.showing)),
+            Self::HallChanged(event) => in_3(2, needs_3(&event.showing)),
+            Self::HouseSeatsReleased(event) => in_3(2, needs_3(&event.showing)),
+            Self::PolicyChanged(event) => in_both(
+                is_of_format_2(&event.policy)
+                    || event.changed.iter().any(|rule| RULES_OF_FORMAT_2.contains(&rule.as_str())),
+                event.policy.max_payment_s.is_some(),
+            ),
+            Self::SeatsUnblocked(event) => Needs { first: 1, added: [Some(event.by_hand), None] },
+            Self::SeatsHeld(event) => in_3(1, !event.fares.is_empty()),
+            Self::HoldSwapped(event) => in_3(1, !event.fares.is_empty()),
+            Self::PaymentStarted(event) => in_3(2, event.pay_by.is_some()),
+            Self::PaymentEnded(event) => in_3(2, event.expires_at.is_some()),
+            Self::BookingConfirmed(event) => {
+                in_both(!event.payment_reference.is_of_format_1(), !event.fares.is_empty())
+            }
+            Self::BookingCancelled(event) => {
+                in_both(!event.payment_reference.is_of_format_1(), !event.fares.is_empty() || event.unpaid)
+            }
+            Self::BookingMoved(event) => in_3(2, !event.fares.is_empty()),
+            Self::CheckedIn(event) => in_3(2, !event.seats.is_empty()),
+            Self::RefundDue(event) => in_both(
+                event.reason == RefundReason::TooManySeats || !event.payment_reference.is_of_format_1(),
+                event.seats.is_some() || !event.fares.is_empty(),
+            ),
+            Self::RefundPaid(_) => since(2),
+            Self::KeysChanged(_) | Self::CheckInUndone(_) | Self::CodeReplaced(_) => since(3),
+            Self::SeatsBlocked(_)
+            | Self::MessageChanged(_)
+            | Self::OpeningOpened(_)
+            | Self::OpeningPaused(_)
+            | Self::OpeningResumed(_)
+            | Self::OpeningDrained(_)
+            | Self::OpeningClosed(_)
+            | Self::RefusalsCounted(_)
+            | Self::VisitorJoined(_)
+            | Self::TicketMoved(_)
+            | Self::VisitorLeft(_)
+            | Self::LobbyClosed(_)
+            | Self::DrawHeld(_)
+            | Self::VisitorsAdmitted(_)
+            | Self::AdmissionsExpired(_)
+            | Self::VisitorsWentAway(_)
+            | Self::VisitorsReturned(_)
+            | Self::VisitorEntered(_)
+            | Self::VisitsEnded(_)
+            | Self::HoldExtended(_)
+            | Self::HoldReleased(_)
+            | Self::HoldsExpired(_)
+            | Self::WriterClaimed(_)
+            | Self::WriterAlive(_) => since(1),
         }
     }
 }
 
-/// Whether builds that read format 1 know all that is said of a showing.
-fn is_of_format_1(showing: &Showing) -> bool {
-    showing.time_zone.is_none() && showing.titles.is_empty()
+fn needs_2(showing: &Showing) -> bool {
+    showing.time_zone.is_some() || !showing.titles.is_empty()
+}
+
+fn needs_3(showing: &Showing) -> bool {
+    showing.ends_at.is_some()
+        || showing.venue.is_some()
+        || showing.region.is_some()
+        || !showing.prices.is_empty()
 }
 
 /// Rules that builds of format 1 do not know.

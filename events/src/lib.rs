@@ -7,6 +7,7 @@
 pub mod about;
 mod booking;
 mod deprecated;
+mod groups;
 mod keys;
 mod opening;
 mod tenure_records;
@@ -17,8 +18,10 @@ pub mod draw;
 pub mod event;
 pub mod formats;
 pub mod ids;
+pub mod ledger;
 pub mod plan;
 pub mod policy;
+pub mod prices;
 pub mod ranks;
 pub mod reference;
 pub mod states;

@@ -49,6 +49,9 @@ pub struct OpeningScheduled {
     pub plans: BTreeMap<PlanName, Plan>,
     /// Its showings, in the order given.
     pub showings: Vec<Showing>,
+    /// The URL of its poster.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub poster: Option<String>,
 }
 
 /// Title or times changed; all are listed as they are now.
@@ -67,6 +70,9 @@ pub struct OpeningRescheduled {
     pub drains_at: Option<Timestamp>,
     /// When it closes.
     pub closes_at: Timestamp,
+    /// The URL of its poster.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub poster: Option<String>,
 }
 
 /// One more plan.

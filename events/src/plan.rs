@@ -6,6 +6,7 @@ mod areas;
 mod check;
 mod front;
 mod names;
+mod order;
 mod read;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
@@ -15,6 +16,7 @@ use std::ops::Not;
 use serde::{Deserialize, Serialize};
 
 use crate::ids::{PlanName, SeatId, ShowingId};
+use crate::prices::{Prices, TicketType};
 use crate::text;
 use crate::time::{Timestamp, rfc3339};
 
@@ -191,6 +193,9 @@ pub struct SeatDetails {
     pub category_prices: BTreeMap<String, Money>,
     /// Prices of single seats, before their category's.
     pub seat_prices: BTreeMap<SeatId, Money>,
+    /// The ticket types on sale. The first is the default.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub ticket_types: Vec<TicketType>,
     /// Seats that are not sold before a time.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub opens_at: BTreeMap<SeatId, OpensAt>,
@@ -205,6 +210,15 @@ pub struct SeatDetails {
 pub struct OpensAt(#[serde(with = "rfc3339")] pub Timestamp);
 
 impl SeatDetails {
+    /// The plan's prices.
+    pub fn prices(&self) -> Prices {
+        Prices {
+            category_prices: self.category_prices.clone(),
+            seat_prices: self.seat_prices.clone(),
+            ticket_types: self.ticket_types.clone(),
+        }
+    }
+
     /// The seats that are blocked when a showing is added: those that are not
     /// sold, and those that are not sold yet.
     pub fn blocked_at_first(&self) -> HashSet<&SeatId> {
@@ -249,24 +263,34 @@ pub struct Showing {
     /// Seats of the kind `house` that are on sale all the same.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub released: BTreeSet<SeatId>,
+    /// When it ends.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<Timestamp>,
+    /// The cinema or theatre.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub venue: Option<String>,
+    /// The venue's city or region.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
+    /// Prices that override the plan's for new holds.
+    #[serde(default, skip_serializing_if = "Prices::is_empty")]
+    pub prices: Prices,
 }
 
 impl Plan {
     /// A plan as people write it: names that read the same are the same, however
-    /// their letters are put together.
+    /// their letters are put together, and each row lists its seats by position.
     pub fn new(mut seating: Seating, mut details: SeatDetails) -> Self {
         for category in &mut seating.categories {
             text::compose(&mut category.name);
         }
         let rows = seating.zones.iter_mut().flat_map(|zone| &mut zone.rows);
-        for seat in rows.flat_map(|row| &mut row.seats) {
-            text::compose(&mut seat.category);
+        for row in rows {
+            row.seats.iter_mut().for_each(|seat| text::compose(&mut seat.category));
+            order::by_position(&mut row.seats);
         }
-        let composed = |(mut name, price): (String, Money)| {
-            text::compose(&mut name);
-            (name, price)
-        };
-        details.category_prices = details.category_prices.into_iter().map(composed).collect();
+        Prices { category_prices: details.category_prices, ticket_types: details.ticket_types, .. } =
+            details.prices().composed();
         Self { seating, details }
     }
 

@@ -142,6 +142,12 @@ pub struct Policy {
     #[garde(inner(range(max = 31_536_000)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 86_400))]
     pub cancel_until_s: Option<u32>,
+    /// Maximum seconds that a shop can give a slow payment, such as a bank transfer. Its seats stay held after the
+    /// visit. If null, payments cannot have a deadline of their own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(range(min = 5, max = 1_209_600)))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 86_400))]
+    pub max_payment_s: Option<u32>,
 }
 
 impl Policy {
@@ -205,6 +211,7 @@ impl Default for Policy {
             only_while_seats_last: false,
             books_again: false,
             cancel_until_s: None,
+            max_payment_s: None,
         }
     }
 }

@@ -22,6 +22,12 @@ impl Timestamp {
         Self(i64::try_from(since.as_millis()).unwrap_or(i64::MAX))
     }
 
+    /// Why this is not accepted as input. Databases and analysts' libraries cannot represent every year.
+    pub fn fault(self) -> Option<&'static str> {
+        const YEAR_2200_MS: i64 = 7_258_118_400_000;
+        (!(0..YEAR_2200_MS).contains(&self.0)).then_some("expected a time between the years 1970 and 2200")
+    }
+
     /// This moment plus `seconds`.
     pub fn plus_s(self, seconds: u32) -> Self {
         Self(self.0.saturating_add(i64::from(seconds) * 1000))

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use usher_events::event::{Event, TAKEOVER_GRACE_S};
-use usher_events::ids::OpeningId;
+use usher_events::ids::{ActedBy, OpeningId};
+use usher_events::ledger::{self, Entry};
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_log::tenure::Cursor;
@@ -80,6 +81,16 @@ impl Located {
     /// The name of the staff's key that caused it, and the reason given, which may be empty.
     pub(crate) fn by_and_why(&self) -> Option<(&str, &str)> {
         self.operator.as_deref().map(|said| said.split_once(' ').unwrap_or((said, "")))
+    }
+
+    /// The event's ledger entries. Of their actors, projections know only staff.
+    pub(crate) fn ledger(&self) -> Vec<Entry<'_>> {
+        let staff = self.by_and_why().map(|(name, why)| ActedBy {
+            kind: "operator",
+            name,
+            reason: Some(why).filter(|why| !why.is_empty()),
+        });
+        ledger::entries(&self.event, staff)
     }
 
     /// The checkpoint right after it.

@@ -11,6 +11,7 @@ use serde_json::value::RawValue;
 use sha2::{Digest, Sha256};
 use usher_events::ids::{Hash, OpeningId, SeatId, ShowingId};
 use usher_events::plan::{Showing, Titles};
+use usher_events::prices::Prices;
 use usher_events::states::SeatState;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::problem::Problem;
@@ -62,6 +63,22 @@ pub(crate) struct ShowingDocument {
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     #[schema(value_type = Vec<String>, required = false, example = json!(["H7"]))]
     released: BTreeSet<SeatId>,
+    /// End time, if known.
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T12:00:00Z")]
+    ends_at: Option<Timestamp>,
+    /// The cinema or theatre, if known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Lumen Gangnam")]
+    venue: Option<String>,
+    /// The venue's city or region, if known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "Seoul")]
+    region: Option<String>,
+    /// Prices that override the plan's, if any.
+    #[serde(skip_serializing_if = "Prices::is_empty")]
+    #[schema(required = false)]
+    prices: Prices,
 }
 
 /// An opening's showings as they are sent.
@@ -84,6 +101,10 @@ impl Showings {
             plan: showing.plan.to_string(),
             cancelled: showing.cancelled,
             released: showing.released.clone(),
+            ends_at: showing.ends_at,
+            venue: showing.venue.clone(),
+            region: showing.region.clone(),
+            prices: showing.prices.clone(),
         };
         let listed: Vec<_> = showings.iter().map(document).collect();
         let list = serde_json::value::to_raw_value(&listed).map_err(Problem::internal)?;

@@ -40,11 +40,15 @@ struct HoldDocument {
     showing: ShowingId,
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
-    /// Each seat's label and price.
+    /// Each seat's label, ticket type and price.
     places: Vec<SeatLabel>,
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: Timestamp,
+    /// Present while a slow payment keeps the hold beyond the visit.
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T11:00:00Z")]
+    pay_by: Option<Timestamp>,
     /// The resulting booking; null until booked.
     #[schema(value_type = Option<uuid::Uuid>, required = true, example = json!(null))]
     booking: Option<BookingId>,
@@ -84,11 +88,12 @@ async fn hold(
     };
     json(&HoldDocument {
         hold,
+        expires_at: view.deadline(found.takeover),
+        pay_by: view.pay_by(found.takeover),
         state: view.state,
         showing: view.showing,
         seats: view.seats,
-        places: places.unwrap_or_default(),
-        expires_at: view.expires_at.falls(found.takeover),
+        places: view.fares.priced(places.unwrap_or_default()),
         booking: view.booking,
         as_of: AsOf::one(partition, found.position),
     })
@@ -110,7 +115,7 @@ struct BookingDocument {
     /// The seats that are still booked.
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
-    /// Each seat's label and price.
+    /// Each seat's label, ticket type and price.
     places: Vec<SeatLabel>,
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
@@ -201,7 +206,7 @@ async fn booking(
         hold: view.hold,
         showing: view.showing,
         seats: view.seats,
-        places: places.unwrap_or_default(),
+        places: view.fares.priced(places.unwrap_or_default()),
         payment_reference: view.payment_reference,
         reference: view.reference,
         late: view.late,

@@ -7,6 +7,8 @@ mod refunds;
 mod routes;
 mod seated;
 mod visitors;
+#[cfg(feature = "xlsx")]
+mod workbook;
 
 use axum::body::Body;
 use axum::extract::FromRequestParts;
@@ -65,6 +67,7 @@ pub(crate) trait List: DeserializeOwned + Send + Sync + 'static {
 enum Format {
     Json,
     Csv,
+    Xlsx,
 }
 
 /// Parameters common to all lists.
@@ -75,7 +78,7 @@ struct ListParams {
     limit: Option<usize>,
     /// `next` from the previous page
     cursor: Option<String>,
-    /// `json`, or `csv` for all rows in one file that Excel opens in any locale
+    /// `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv`
     #[param(value_type = Option<String>)]
     format: Option<Format>,
     /// Decimal separator for amounts in CSV: `point` or `comma`
@@ -124,10 +127,19 @@ impl<L: List> Asked<L> {
         let behind = behind.map_err(|error| {
             Problem::malformed(format!("query parameters: {error}")).with("field", "cursor")
         })?;
-        let is_file = format == Some(Format::Csv);
+        let is_file = matches!(format, Some(Format::Csv | Format::Xlsx));
         let paging = Paging { behind, limit: if is_file { FILE_PAGE } else { limit } };
         let (partition, at_least) = After::new(after).wait(&state, &opening, L::VIEWS).await?;
         let found = state.once_at(partition, at_least, || list.read(&state, &opening, paging)).await?;
+        if format == Some(Format::Xlsx) {
+            #[cfg(feature = "xlsx")]
+            return workbook::file(list, state, opening, found.value).await;
+            #[cfg(not(feature = "xlsx"))]
+            return Err(Problem::invalid(
+                "format",
+                "this build has no xlsx; use `csv`, or `cargo build --release`",
+            ));
+        }
         if is_file {
             return Ok(file(list, state, opening, &found.value, decimal.unwrap_or(Decimal::Point)));
         }

@@ -46,6 +46,7 @@ struct RulesDocument {
     only_while_seats_last: bool,
     books_again: bool,
     cancel_until_s: Option<u32>,
+    max_payment_s: Option<u32>,
 }
 
 /// An opening's policy.
@@ -82,6 +83,7 @@ impl From<&Policy> for RulesDocument {
             only_while_seats_last,
             books_again,
             cancel_until_s,
+            max_payment_s,
         } = *policy;
         Self {
             capacity,
@@ -105,6 +107,7 @@ impl From<&Policy> for RulesDocument {
             only_while_seats_last,
             books_again,
             cancel_until_s,
+            max_payment_s,
         }
     }
 }

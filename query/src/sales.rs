@@ -12,6 +12,8 @@ use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::{OpeningId, ShowingId};
 use usher_events::plan::Showing;
+use usher_events::prices::Fares;
+use usher_events::states::SeatState;
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
@@ -162,6 +164,10 @@ impl QueryState {
         let hall = self.names.hall(opening, &changes.plan).await.map_err(away)?;
         // Views in memory never wait: visitors' questions come between the halls of a season.
         tokio::task::yield_now().await;
-        Ok(by_category(shown, &hall, &changes.seats, &guests.of_house))
+        let fares = match changes.seats.iter().any(|seat| seat.state == SeatState::Booked) {
+            true => self.bookings.booked_fares(opening, partition, &shown.showing).await.map_err(away)?.value,
+            false => Fares::default(),
+        };
+        Ok(by_category(shown, &hall, &changes.seats, &fares, &guests.of_house))
     }
 }

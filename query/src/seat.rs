@@ -117,7 +117,8 @@ async fn seat(
     let (is, place) = is.zip(hall.place(&seat)).ok_or_else(|| not_there("seat"))?;
 
     let showings = state.bookings.showings(&opening, partition).await.map_err(away)?.value;
-    let is_released = showings.iter().any(|shown| shown.showing == showing && shown.released.contains(&seat));
+    let shown = showings.iter().find(|shown| shown.showing == showing).ok_or_else(|| not_there("showing"))?;
+    let (is_released, place) = (shown.released.contains(&seat), hall.offered(shown, place));
     let steps = state.bookings.seat_steps(&opening, partition, &showing, &seat).await.map_err(away)?.value;
     let (hold, booking) = match is {
         SeatState::Held => (first(Holds::with(&showing, &seat), &state, &opening).await?, None),

@@ -167,6 +167,10 @@ pub(crate) struct StatusDocument<'a> {
     #[serde(skip_serializing_if = "Titles::is_empty")]
     #[schema(value_type = std::collections::BTreeMap<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: &'a Titles,
+    /// URL of the poster, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "https://tickets.example/poster.jpg")]
+    poster: Option<&'a str>,
     /// Present only if the visitors are simulated by `usher rehearse`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false, example = false)]
@@ -279,6 +283,7 @@ fn document<'a>(
         state: status.state,
         title: &status.title,
         titles: &status.titles,
+        poster: status.poster.as_deref(),
         rehearsal: is_rehearsal(opening, &status.title),
         opens_at: status.opens_at,
         drains_at: status.drains_at,

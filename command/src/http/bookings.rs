@@ -1,10 +1,13 @@
 //! Confirming, moving and cancelling bookings, and paying them back.
 
+use std::collections::BTreeMap;
+
 use axum::extract::State;
 use axum::response::Response;
 use serde::Deserialize;
 use tracing::warn;
 use usher_events::ids::{Actor, BookingId, HoldId, OpeningId, PaymentReference, RefundId, SeatId};
+use usher_events::plan::Money;
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::problem::Problem;
 use usher_opening::{Command, Resource};
@@ -38,6 +41,11 @@ struct BookingBody {
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>, example = json!(["G7", "G8"]))]
     seats: Option<Vec<SeatId>>,
+    /// The amount paid for each seat, by `seat_guid`, in the currency of its price. Revenue and refunds use these
+    /// amounts, or else the hold's prices. It also serves as `seats`.
+    #[serde(default)]
+    #[schema(value_type = Option<BTreeMap<String, Money>>, example = json!({}))]
+    paid: Option<BTreeMap<SeatId, Money>>,
 }
 
 /// Settle a hold's payment, resulting in a booking or a refund due.
@@ -56,11 +64,11 @@ struct BookingBody {
         (status = 403, description = "Problem `merchant-confirms`"),
         (status = 404, description = "Problem `unknown-opening`; `unknown-hold` (also for another visitor's hold), \
             which is final"),
-        (status = 409, description = "Problem `refund-due` with booking, hold, payment reference and reason \
+        (status = 409, description = "Problem `refund-due` with `refund`, `amount`, booking, hold, payment reference and reason \
             (seats-taken, too-late, hold-released, already-booked, other-seats, too-many-seats), which is final; \
-            `id-in-use`. Instead of a refund, a visitor gets `hold-over`, `hold-booked` or, after the hold has \
+            `id-in-use`. Where nothing was paid, the problem is instead `hold-over`, `hold-booked` or, after the hold has \
             ended, `too-many-seats`"),
-        (status = 422, description = "Problem `id-reused`; `invalid` if `seats` is required but missing")
+        (status = 422, description = "Problem `id-reused`; `invalid` if `seats` is required but missing, or for `paid`")
     )
 )]
 async fn confirm(
@@ -69,10 +77,11 @@ async fn confirm(
     Payer(actor): Payer,
     Json(body): Json<BookingBody>,
 ) -> Result<Response, Problem> {
-    let BookingBody { hold, payment_reference, seats } = body;
+    let BookingBody { hold, payment_reference, seats, paid } = body;
+    let paid = paid.unwrap_or_default();
     let partition = state.writers.partition_of(&opening);
-    let unseen = seats.is_none() && matches!(actor, Actor::Merchant(_));
-    let command = Command::Confirm { booking, hold, payment_reference, seats };
+    let unseen = seats.is_none() && paid.is_empty() && matches!(actor, Actor::Merchant(_));
+    let command = Command::Confirm { booking, hold, payment_reference, seats, paid };
     let reply = state.ask(&opening, None, actor, command)?.await;
     if let Ok(Reply::Done { created: true, resource, .. }) = &reply
         && let Resource::Booking { swapped: true, .. } = **resource
@@ -88,8 +97,8 @@ async fn confirm(
 
 /// Cancel a booking and free its seats.
 ///
-/// Visitors can cancel if the policy allows it (`cancel_until_s`). The merchant is notified by webhook and is
-/// responsible for the refund.
+/// Visitors can cancel if the policy allows it (`cancel_until_s`), until they are checked in. The merchant is
+/// notified by webhook and is responsible for the refund.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
     security(("merchant" = []), ("operator" = []), ("visitor" = [])),
@@ -98,7 +107,8 @@ async fn confirm(
         (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`")
+        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
+        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in")
     )
 )]
 async fn cancel(
@@ -119,6 +129,7 @@ async fn cancel(
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
             deadline has passed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
+        (status = 409, description = "Problem `already-in`: a visitor cannot cancel after check-in"),
         (status = 422, description = "Problem `unknown-seats`: the seat was never part of this booking")
     )
 )]
@@ -135,7 +146,7 @@ async fn cancel_seat(
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MoveBody {
-    /// All seats after the move: the same number, at the same prices.
+    /// All seats after the move: the same number, currently at the same prices. They inherit ticket types and amounts.
     #[schema(value_type = Vec<String>, example = json!(["G8", "G9"]))]
     seats: Vec<SeatId>,
     /// Reason for blocking the vacated seats. If omitted, they go on sale.

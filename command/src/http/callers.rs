@@ -89,8 +89,10 @@ impl FromRequestParts<Shared> for Payer {
         let (caller, opening) = caller_in(parts, state).await?;
         match caller {
             Caller::Visitor(_) => Ok(Self(caller.visitor()?.1)),
-            Caller::Operator(_) | Caller::Staff(_) => Ok(Self(caller.box_office(&opening)?)),
-            _ => Ok(Self(caller.merchant(&opening)?)),
+            Caller::Operator(_) | Caller::Staff(_) => {
+                Ok(Self(saying_why(parts, caller.box_office(&opening)?).await?))
+            }
+            _ => Ok(Self(saying_why(parts, caller.merchant(&opening)?).await?)),
         }
     }
 }
@@ -173,14 +175,17 @@ impl FromRequestParts<Shared> for Holder {
         }
         let caller = state.keys.caller(&parts.headers)?;
         if let Caller::Operator(_) | Caller::Staff(_) = caller {
-            return Ok(Self { ticket: Ticket::HOUSE, actor: caller.box_office(&opening)? });
+            return Ok(Self {
+                ticket: Ticket::HOUSE,
+                actor: saying_why(parts, caller.box_office(&opening)?).await?,
+            });
         }
         let (ticket, actor) = caller.visitor()?;
         Ok(Self { ticket, actor })
     }
 }
 
-/// Who makes a hold last longer: whoever holds, or the merchant for a customer.
+/// Who extends or releases a hold: whoever holds, or the merchant for a customer.
 pub(super) struct Extender(pub(super) Holder);
 
 impl FromRequestParts<Shared> for Extender {
@@ -192,7 +197,10 @@ impl FromRequestParts<Shared> for Extender {
             && let caller @ Caller::Merchant(_) = state.keys.caller(&parts.headers)?
         {
             // Whose hold it is, the opening knows.
-            return Ok(Self(Holder { ticket: Ticket::HOUSE, actor: caller.merchant(&opening)? }));
+            return Ok(Self(Holder {
+                ticket: Ticket::HOUSE,
+                actor: saying_why(parts, caller.merchant(&opening)?).await?,
+            }));
         }
         Holder::from_request_parts(parts, state).await.map(Self)
     }

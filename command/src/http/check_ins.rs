@@ -3,7 +3,7 @@
 use axum::extract::State;
 use axum::response::Response;
 use serde::Deserialize;
-use usher_events::ids::{ActedBy, CheckInId, OpeningId, ShowingId};
+use usher_events::ids::{ActedBy, CheckInId, OpeningId, SeatId, ShowingId};
 use usher_events::reference::BookingReference;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{Json, Path};
@@ -14,10 +14,10 @@ use utoipa_axum::routes;
 
 use super::callers::Door;
 use super::openapi::GuestsAnswer;
-use super::{Shared, door_codes, problems};
+use super::{Shared, answer, door_codes, problems};
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {
-    OpenApiRouter::new().routes(routes!(check_in))
+    OpenApiRouter::new().routes(routes!(check_in, undo_check_in))
 }
 
 /// The booking to check in, and the door.
@@ -33,17 +33,20 @@ struct CheckInBody {
     showing: Option<ShowingId>,
     /// Door name. Defaults to the API key's name.
     door: Option<String>,
+    /// The seats whose guests are arriving, by `seat_guid`. If omitted, all that are not checked in yet.
+    #[schema(value_type = Option<Vec<String>>)]
+    seats: Option<Vec<SeatId>>,
     /// When an offline door checked the guests in.
     #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime)]
     at: Option<Timestamp>,
 }
 
-/// Check in a booking, once across all doors.
+/// Check in a booking or some of its seats, once across all doors.
 ///
-/// An offline door uploads its check-ins later with `at`. These are recorded even if they are duplicates: more than
-/// one entry in `check_ins` means that a ticket was used twice. A door that gets no response retries with the same
-/// id and `at`.
+/// An offline door uploads its check-ins later with `at`. These are recorded even if the booking was cancelled
+/// meanwhile or they are duplicates: a seat in two entries of `check_ins` was used twice. A door that gets no
+/// response retries with the same id and `at`.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/check-ins/{check_in}", tag = "seats",
     security(("operator" = [])),
@@ -55,9 +58,9 @@ struct CheckInBody {
         (status = 404, description = "Problem `unknown-opening` or `unknown-booking`; `not-found` for a code if \
             `receipt.keys` is not set"),
         (status = 409, description = "Problem `already-in` with `at` and `door`; `other-showing` with `showing`; \
-            `booking-cancelled`"),
+            `booking-cancelled`; `code-replaced`"),
         (status = 422, description = "Problem `invalid`: a mistyped reference, or a code that this usher did not \
-            issue; `id-reused`")
+            issue; `unknown-seats` if they are not in the booking; `id-reused`")
     )
 )]
 async fn check_in(
@@ -81,8 +84,27 @@ async fn check_in(
         _ => return Err(Problem::invalid("reference", "expected `reference`, or `code`")),
     };
     let door = body.door.unwrap_or_else(|| ActedBy::read(&actor.header()).name.to_owned());
-    let arrival = Arrival { reference, showing: body.showing, door, entered_at: body.at };
+    let seats = body.seats.unwrap_or_default();
+    let arrival = Arrival { reference, showing: body.showing, door, seats, entered_at: body.at };
     state.decide(opening, None, actor, Command::CheckIn { check_in, arrival }).await
+}
+
+/// Undo a check-in, so that its guests can enter again.
+#[utoipa::path(
+    delete, path = "/v1/openings/{opening}/check-ins/{check_in}", tag = "seats",
+    security(("operator" = [])),
+    params(("opening" = String, Path), ("check_in" = uuid::Uuid, Path)),
+    responses(
+        (status = 200, description = "Undone, now or earlier", body = GuestsAnswer),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-check-in`")
+    )
+)]
+async fn undo_check_in(
+    State(state): State<Shared>,
+    Path((opening, check_in)): Path<(OpeningId, CheckInId)>,
+    Door(actor): Door,
+) -> Result<Response, Problem> {
+    answer::as_change(state.decide(opening, None, actor, Command::UndoCheckIn { check_in }).await)
 }
 
 /// What a booking is called, however it was typed.

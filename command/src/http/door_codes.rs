@@ -9,7 +9,7 @@ use usher_events::ids::{BookingId, OpeningId, SeatId, ShowingId};
 use usher_events::plan::SeatLabel;
 use usher_events::states::BookingState;
 use usher_http::as_of::AsOf;
-use usher_http::body::{Json, Path};
+use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::door_code::DoorCode;
 use usher_http::problem::Problem;
 use usher_opening::{Command, Refusal, Resource};
@@ -17,17 +17,33 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::Customer;
+use super::callers::{Customer, Seller};
+use super::openapi::BookingAnswer;
 use super::tickets::Nothing;
 use super::{Shared, answer, problems, receipts};
 use crate::writer::Reply;
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {
-    OpenApiRouter::new().routes(routes!(code)).routes(routes!(coded))
+    OpenApiRouter::new().routes(routes!(code, replace_code)).routes(routes!(coded))
 }
 
 /// A QR code has no room for more.
 const LONGEST: usize = 2_953;
+
+/// The most bytes of seat labels in a code. With more, a phone's screen shows modules too small to scan.
+const LABEL_BYTES: usize = 400;
+
+/// The labels of the first seats, and the number of all if some are left out.
+fn labels(places: &[SeatLabel]) -> (Vec<String>, Option<usize>) {
+    let mut bytes = 0;
+    let fits = |label: &String| {
+        bytes += label.len() + 3;
+        bytes <= LABEL_BYTES
+    };
+    let labels: Vec<String> = places.iter().map(SeatLabel::text).take_while(fits).collect();
+    let count = (labels.len() < places.len()).then_some(places.len());
+    (labels, count)
+}
 
 /// A code as a picture: its path and its size.
 fn drawn(code: &str) -> Result<(String, usize), Problem> {
@@ -100,10 +116,34 @@ async fn code(
     };
     not_cancelled(*booked)?;
     let reference = reference.clone().unwrap_or_else(|| booking.0.to_string());
-    let seats = places.places().iter().map(SeatLabel::text).collect();
-    let code = keys.sign_booking(&DoorCode { opening, showing: showing.clone(), reference, seats })?;
+    let (seats, count) = labels(&places.places());
+    let code = keys.sign_booking(&DoorCode { opening, showing: showing.clone(), reference, seats, count })?;
     let (qr, qr_size) = drawn(&code)?;
     private(&CodeAnswer { code, qr, qr_size, as_of: AsOf::one(partition, *position) })
+}
+
+/// Replace a leaked door code.
+///
+/// The booking gets a new reference, and with it a new code. Doors refuse the former ones. The shop is notified by
+/// webhook.
+#[utoipa::path(
+    delete, path = "/v1/openings/{opening}/bookings/{booking}/code", tag = "seats",
+    security(("merchant" = []), ("operator" = [])),
+    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("Idempotency-Key" = uuid::Uuid, Header)),
+    responses(
+        (status = 200, description = "The booking with its new reference", body = BookingAnswer),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-booking`"),
+        (status = 409, description = "Problem `booking-cancelled`"),
+        (status = 422, description = "Problem `id-reused`")
+    )
+)]
+async fn replace_code(
+    State(state): State<Shared>,
+    Path((opening, booking)): Path<(OpeningId, BookingId)>,
+    Seller(actor): Seller,
+    IdempotencyKey(id): IdempotencyKey,
+) -> Result<Response, Problem> {
+    answer::as_change(state.decide(opening, Some(id), actor, Command::ReplaceCode { booking }).await)
 }
 
 /// A door code that was saved or sent to another device.
@@ -132,6 +172,8 @@ struct CodedAnswer {
     showing: ShowingId,
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
+    /// Each seat's label, ticket type and price.
+    places: Vec<SeatLabel>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,
 }
@@ -148,7 +190,7 @@ struct CodedAnswer {
         (status = 200, description = "The current booking", body = CodedAnswer),
         (status = 404, description = "Problem `unknown-opening`; `unknown-booking`: no booking in this opening has \
             this code; `not-found` if `receipt.keys` is not set"),
-        (status = 409, description = "Problem `booking-cancelled`")
+        (status = 409, description = "Problem `booking-cancelled` or `code-replaced`")
     )
 )]
 async fn coded(
@@ -164,13 +206,23 @@ async fn coded(
     let Reply::Done { resource, position, .. } = &reply else {
         return answer::respond(&opening, partition, Ok(reply));
     };
-    let Resource::Booking { booking, state: booked, showing, seats, reference, .. } = &**resource else {
+    let Resource::Booking { booking, state: booked, showing, seats, places, reference, .. } = &**resource
+    else {
         return answer::respond(&opening, partition, Ok(reply));
     };
     not_cancelled(*booked)?;
     let (booking, reference, showing) = (*booking, reference.clone(), showing.clone());
     let ((qr, qr_size), as_of) = (drawn(&code)?, AsOf::one(partition, *position));
-    private(&CodedAnswer { qr, qr_size, booking, reference, showing, seats: seats.clone(), as_of })
+    private(&CodedAnswer {
+        qr,
+        qr_size,
+        booking,
+        reference,
+        showing,
+        seats: seats.clone(),
+        places: places.places(),
+        as_of,
+    })
 }
 
 /// What a code says; none where it is not signed by us.

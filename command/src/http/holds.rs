@@ -1,5 +1,7 @@
 //! Holding seats, extending and releasing.
 
+use std::collections::BTreeMap;
+
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
@@ -59,6 +61,10 @@ struct HoldBody {
     #[serde(default)]
     #[schema(required = false)]
     wheelchair: bool,
+    /// Ticket types by `seat_guid`, if the showing has any. Other seats get the first type.
+    #[serde(default)]
+    #[schema(value_type = Option<BTreeMap<String, String>>, example = json!({}))]
+    ticket_types: Option<BTreeMap<SeatId, String>>,
 }
 
 /// Criteria for best-seat selection.
@@ -78,6 +84,10 @@ struct BestBody {
     #[serde(default)]
     #[schema(value_type = String, required = false, pattern = "^(nothing|single|split)$", example = "nothing")]
     relax: Relax,
+    /// One ticket type for each seat. If omitted, all get the first type.
+    #[serde(default)]
+    #[schema(example = json!([]))]
+    ticket_types: Option<Vec<String>>,
 }
 
 /// Hold seats atomically.
@@ -115,11 +125,16 @@ async fn hold(
     Holder { ticket, actor }: Holder,
     Json(body): Json<HoldBody>,
 ) -> Result<Response, Problem> {
-    let HoldBody { showing, seats, best, wheelchair } = body;
+    let HoldBody { showing, seats, best, wheelchair, ticket_types } = body;
+    let ticket_types = ticket_types.unwrap_or_default();
     let command = match (seats, best) {
-        (Some(seats), None) => Command::Hold { hold, ticket, showing, seats, wheelchair },
-        (None, Some(BestBody { count, category, relax })) => {
-            Command::HoldBest { hold, ticket, showing, best: Best { count, category, relax, wheelchair } }
+        (Some(seats), None) => Command::Hold { hold, ticket, showing, seats, wheelchair, ticket_types },
+        (None, Some(_)) if !ticket_types.is_empty() => {
+            return Err(Problem::invalid("ticket_types", "with `best`, use `best.ticket_types`"));
+        }
+        (None, Some(BestBody { count, category, relax, ticket_types })) => {
+            let best = Best { count, category, relax, wheelchair };
+            Command::HoldBest { hold, ticket, showing, best, ticket_types: ticket_types.unwrap_or_default() }
         }
         _ => return Err(Problem::invalid("seats", "expected `seats` or `best`, and not both")),
     };
@@ -137,9 +152,13 @@ struct SwapBody {
     #[serde(default)]
     #[schema(required = false)]
     wheelchair: bool,
+    /// Ticket types by `seat_guid`. Other seats keep their type and price; new ones get the first type.
+    #[serde(default)]
+    #[schema(value_type = Option<BTreeMap<String, String>>, example = json!({}))]
+    ticket_types: Option<BTreeMap<SeatId, String>>,
 }
 
-/// Swap a hold's seats atomically for others in the same showing.
+/// Swap a hold's seats atomically for others in the same showing, or change their ticket types.
 ///
 /// If any requested seat is unavailable, the hold keeps its current seats.
 #[utoipa::path(
@@ -171,28 +190,32 @@ async fn swap(
     IdempotencyKey(id): IdempotencyKey,
     Json(body): Json<SwapBody>,
 ) -> Result<Response, Problem> {
-    let SwapBody { seats, wheelchair } = body;
-    let command = Command::Swap { hold, ticket, seats, wheelchair };
+    let SwapBody { seats, wheelchair, ticket_types } = body;
+    let command =
+        Command::Swap { hold, ticket, seats, wheelchair, ticket_types: ticket_types.unwrap_or_default() };
     answer::as_change(choose(&state, &alternatives, opening, (Some(id), actor), command).await)
 }
 
 /// Release a hold.
+///
+/// The shop and staff can release a visitor's hold while it has a payment with `pay_by`.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/holds/{hold}", tag = "seats",
-    security(("visitor" = []), ("pass" = []), ("operator" = [])),
+    security(("visitor" = []), ("pass" = []), ("merchant" = []), ("operator" = [])),
     params(("opening" = String, Path), ("hold" = uuid::Uuid, Path)),
     responses(
         (status = 200, description = "Released, now or earlier; returns the current hold", body = HoldAnswer),
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
             signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
+        (status = 403, description = "Problem `visitor-releases`: the hold has no payment with `pay_by`"),
         (status = 409, description = "Problem `hold-booked`")
     )
 )]
 async fn release(
     State(state): State<Shared>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
-    Holder { ticket, actor }: Holder,
+    Extender(Holder { ticket, actor }): Extender,
 ) -> Result<Response, Problem> {
     answer::as_change(state.decide(opening, None, actor, Command::Release { hold, ticket }).await)
 }
@@ -215,7 +238,8 @@ async fn release(
         (status = 401, description = "Problem `pass-refused` with a reason: expired, audience, unknown-key, \
             signature, algorithm, issuer or malformed"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
-        (status = 409, description = "Problem `no-more-extensions`, `hold-over`, `hold-booked` or `id-in-use`"),
+        (status = 409, description = "Problem `no-more-extensions`, `hold-over`, `hold-booked` or `id-in-use`; \
+            `payment-under-way` if a payment with `pay_by` sets the deadline"),
         (status = 422, description = "Problem `id-reused`")
     )
 )]

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use usher_events::ids::REASON_CHARS;
 use usher_events::plan::SeatLabel;
+use usher_events::prices::Prices;
 use usher_http::openapi::{self, Common};
 use utoipa::ToSchema;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
@@ -26,6 +27,9 @@ pub(super) struct OpeningAnswer {
     /// Translations of the title, if any.
     #[schema(required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: BTreeMap<String, String>,
+    /// URL of the poster, if any.
+    #[schema(example = "https://tickets.example/poster.jpg")]
+    poster: Option<String>,
     #[schema(format = DateTime, example = "2026-03-01T11:00:00Z")]
     opens_at: String,
     /// When the opening starts draining automatically.
@@ -77,6 +81,14 @@ pub(super) struct ShowingAnswer {
     time_zone: Option<String>,
     /// Whether the showing is cancelled.
     cancelled: bool,
+    #[schema(format = DateTime, example = "2026-03-02T12:00:00Z")]
+    ends_at: Option<String>,
+    #[schema(example = "Lumen Gangnam")]
+    venue: Option<String>,
+    #[schema(example = "Seoul")]
+    region: Option<String>,
+    /// Prices that override the plan's, if any.
+    prices: Option<Prices>,
     #[schema(example = "gangnam-1")]
     plan: String,
     /// Number of seats.
@@ -208,6 +220,9 @@ pub(super) struct HoldAnswer {
     extensions_left: Option<u32>,
     /// Whether a payment is in progress. Seats cannot be swapped until it ends.
     paying: bool,
+    /// Present while a slow payment keeps the hold beyond the visit.
+    #[schema(format = DateTime, example = "2026-03-02T11:00:00Z")]
+    pay_by: Option<String>,
     /// Id of the requested extension, if any.
     extension: Option<uuid::Uuid>,
     #[schema(example = "3.1042")]
@@ -259,7 +274,9 @@ pub(super) struct GuestsAnswer {
     #[schema(example = json!([{"seat": "G7", "zone": "", "row": "G", "number": "7", "category": "", "price": null}]))]
     places: Vec<SeatLabel>,
     /// Every check-in of this booking.
-    #[schema(example = json!([{"at": "2026-03-02T09:41:00Z", "door": "North"}]))]
+    #[schema(example = json!([{
+        "at": "2026-03-02T09:41:00Z", "door": "North", "check_in": "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e", "seats": []
+    }]))]
     check_ins: Vec<CheckInAnswer>,
     #[schema(example = "3.1042")]
     as_of: String,
@@ -272,6 +289,11 @@ struct CheckInAnswer {
     at: String,
     #[schema(example = "North")]
     door: String,
+    /// Its id, with which it can be undone.
+    check_in: uuid::Uuid,
+    /// The seats that came in; empty for the whole booking.
+    #[schema(example = json!(["G7"]))]
+    seats: Vec<String>,
 }
 
 /// A paid refund.
@@ -313,7 +335,7 @@ pub(super) fn complete(openapi: &mut OpenApi) {
     openapi::complete(openapi, &COMMON);
     for operation in openapi.paths.paths.values_mut().flat_map(openapi::operations) {
         let callers = serde_json::to_string(&operation.security).unwrap_or_default();
-        if callers.contains("operator") && !callers.contains("visitor") {
+        if callers.contains("operator") {
             operation.parameters.get_or_insert_default().push(reason().into());
         }
     }

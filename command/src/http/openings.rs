@@ -12,6 +12,7 @@ use usher_events::event::Beacon;
 use usher_events::ids::{Actor, OpeningId, PlanName, ShowingId};
 use usher_events::plan::{Plan, SeatDetails, Seating, Showing, Titles};
 use usher_events::policy::{Join, Policy};
+use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{IdempotencyKey, Json, LARGE, Path};
 use usher_http::problem::Problem;
@@ -42,6 +43,8 @@ struct ScheduleBody {
     #[serde(default)]
     #[schema(value_type = Map<String, String>, required = false, example = json!({"ko": "노던 라이츠"}))]
     titles: Titles,
+    /// HTTPS URL of the image that the pages show.
+    poster: Option<String>,
     /// When the lobby closes and the opening opens.
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:00:00Z")]
@@ -77,7 +80,7 @@ struct ScheduleBody {
     }}))]
     plans: BTreeMap<PlanName, Seating>,
     /// Per plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can
-    /// hold), `blocked` seats with a reason, `opens_at` for later releases, and prices.
+    /// hold), `blocked` seats with a reason, `opens_at` for later releases, prices and `ticket_types`.
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"gangnam-1": {
         "kinds": {"G8": "companion"}, "blocked": {},
@@ -114,6 +117,18 @@ struct ShowingBody {
     /// Name of the hall's seating plan.
     #[schema(value_type = String, example = "gangnam-1")]
     plan: PlanName,
+    /// End time.
+    #[serde(default, with = "rfc3339::option")]
+    #[schema(value_type = Option<String>, format = DateTime, example = json!(null))]
+    ends_at: Option<Timestamp>,
+    /// The cinema or theatre, by which visitors choose among many showings.
+    #[schema(example = "Lumen Gangnam")]
+    venue: Option<String>,
+    /// The venue's city or region.
+    #[schema(example = "Seoul")]
+    region: Option<String>,
+    /// Prices that override the plan's.
+    prices: Option<Prices>,
 }
 
 /// A body with plans: whoever sends too large a one is told how large it may
@@ -136,7 +151,8 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for WithPlans<T> {
 
 impl ShowingBody {
     fn showing(self) -> Showing {
-        let Self { showing, title, titles, starts_at, time_zone, plan } = self;
+        let Self { showing, title, titles, starts_at, time_zone, plan, ends_at, venue, region, prices } =
+            self;
         Showing {
             showing,
             title,
@@ -145,6 +161,10 @@ impl ShowingBody {
             time_zone,
             plan,
             cancelled: false,
+            ends_at,
+            venue,
+            region,
+            prices: prices.unwrap_or_default().composed(),
             released: Default::default(),
         }
     }
@@ -210,6 +230,7 @@ async fn schedule_body(
     let schedule = Schedule {
         title: body.title,
         titles: body.titles,
+        poster: body.poster,
         opens_at: body.opens_at,
         drains_at: body.drains_at,
         closes_at: body.closes_at,
@@ -235,6 +256,10 @@ struct RescheduleBody {
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = Map<String, String>, required = false)]
     titles: Option<Titles>,
+    /// HTTPS URL of the image that the pages show; null removes it.
+    #[serde(default, deserialize_with = "named")]
+    #[schema(value_type = Option<String>)]
+    poster: Option<Option<String>>,
     /// When the lobby closes. Can be changed only until it has closed.
     #[serde(default, deserialize_with = "named_time")]
     #[schema(value_type = String, format = DateTime, required = false)]
@@ -262,13 +287,13 @@ pub(super) fn named_time<'de, D: Deserializer<'de>>(deserializer: D) -> Result<O
     rfc3339::deserialize(deserializer).map(Some)
 }
 
-fn named_time_or_null<'de, D: Deserializer<'de>>(
+pub(super) fn named_time_or_null<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<Option<Timestamp>>, D::Error> {
     rfc3339::option::deserialize(deserializer).map(Some)
 }
 
-/// Update an opening's title or times.
+/// Update an opening's title, poster or times.
 #[utoipa::path(
     patch, path = "/v1/openings/{opening}", tag = "openings",
     security(("operator" = [])),
@@ -288,8 +313,8 @@ async fn reschedule(
     IdempotencyKey(id): IdempotencyKey,
     Json(body): Json<RescheduleBody>,
 ) -> Result<Response, Problem> {
-    let RescheduleBody { title, titles, opens_at, drains_at, closes_at } = body;
-    let command = Command::Reschedule { title, titles, opens_at, drains_at, closes_at };
+    let RescheduleBody { title, titles, poster, opens_at, drains_at, closes_at } = body;
+    let command = Command::Reschedule { title, titles, poster, opens_at, drains_at, closes_at };
     answer::as_change(state.decide(opening, Some(id), actor, command).await)
 }
 
@@ -364,7 +389,7 @@ struct PlanBody {
     }))]
     seating: Seating,
     /// Seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can hold),
-    /// `blocked` seats with a reason, `opens_at` for later releases, and prices.
+    /// `blocked` seats with a reason, `opens_at` for later releases, prices and `ticket_types`.
     #[serde(default)]
     #[schema(value_type = Map<String, Value>, example = json!({"blocked": {"A1": "a pillar"}}))]
     details: SeatDetails,

@@ -2,7 +2,9 @@
 
 use axum::extract::State;
 use axum::response::Response;
+use serde::Deserialize;
 use usher_events::ids::{HoldId, OpeningId, PaymentId};
+use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
 use usher_opening::Command;
@@ -11,11 +13,21 @@ use utoipa_axum::routes;
 
 use super::callers::{Buyer, Seller};
 use super::openapi::HoldAnswer;
-use super::tickets::Nothing;
 use super::{Shared, answer};
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {
     OpenApiRouter::new().routes(routes!(start, end))
+}
+
+/// A payment attempt.
+#[derive(Debug, Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaymentBody {
+    /// Deadline of a slow payment, such as a bank transfer. The seats stay held until then, even after the visit.
+    /// Only the shop and staff can set it, within the policy's `max_payment_s` of the hold's first slow payment.
+    #[serde(default, with = "rfc3339::option")]
+    #[schema(value_type = Option<String>, format = DateTime, example = json!(null))]
+    pay_by: Option<Timestamp>,
 }
 
 /// Start a payment, which locks the hold's seats against swaps.
@@ -29,7 +41,7 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
         ("opening" = String, Path), ("hold" = uuid::Uuid, Path),
         ("payment" = uuid::Uuid, Path, description = "Client-generated id of one payment attempt")
     ),
-    request_body = Nothing,
+    request_body = PaymentBody,
     responses(
         (status = 201, description = "Payment started; returns the current hold", body = HoldAnswer),
         (status = 200, description = "Already started by the same request"),
@@ -38,19 +50,22 @@ pub(super) fn routes() -> OpenApiRouter<Shared> {
         (status = 404, description = "Problem `unknown-opening` or `unknown-hold` (also for another visitor's hold)"),
         (status = 409, description = "Problem `hold-over`, `hold-booked`, `too-many-choices` or `id-in-use`; \
             `too-many-seats`: given the person's existing bookings, the payment would have to be refunded"),
-        (status = 422, description = "Problem `id-reused`")
+        (status = 410, description = "Problem `gone`: the visit has ended, and only the shop can start a payment"),
+        (status = 422, description = "Problem `id-reused`; `invalid` if `pay_by` is not allowed")
     )
 )]
 async fn start(
     State(state): State<Shared>,
     Path((opening, hold, payment)): Path<(OpeningId, HoldId, PaymentId)>,
     Buyer(actor): Buyer,
-    Json(Nothing {}): Json<Nothing>,
+    Json(PaymentBody { pay_by }): Json<PaymentBody>,
 ) -> Result<Response, Problem> {
-    state.decide(opening, None, actor, Command::StartPayment { hold, payment }).await
+    state.decide(opening, None, actor, Command::StartPayment { hold, payment, pay_by }).await
 }
 
 /// Report that a payment has failed permanently.
+///
+/// After its last slow payment, a hold has its former deadline again. It expires at once if the visit has ended.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/holds/{hold}/payments/{payment}", tag = "seats",
     security(("merchant" = []), ("operator" = [])),

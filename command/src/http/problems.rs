@@ -71,7 +71,9 @@ pub(super) fn of_refusal(refusal: &Refusal) -> Problem {
         Refusal::HoldOver { hold, expired_at } => {
             problem.with("hold", hold).with("expired_at", expired_at.map(|at| at.to_rfc3339()))
         }
-        Refusal::HoldBooked { hold } | Refusal::PaymentUnderWay { hold } => problem.with("hold", hold),
+        Refusal::HoldBooked { hold }
+        | Refusal::PaymentUnderWay { hold }
+        | Refusal::VisitorReleases { hold } => problem.with("hold", hold),
         Refusal::NoMoreExtensions { max_extensions } => problem.with("max_extensions", max_extensions),
         Refusal::OlderInstances => problem.retry_after(UPGRADED_IN),
         Refusal::UnknownOpening
@@ -80,6 +82,8 @@ pub(super) fn of_refusal(refusal: &Refusal) -> Problem {
         | Refusal::UnknownHold
         | Refusal::UnknownBooking
         | Refusal::UnknownRefund
+        | Refusal::UnknownCheckIn
+        | Refusal::CodeReplaced
         | Refusal::BookingCancelled
         | Refusal::IdReused
         | Refusal::IdInUse
@@ -105,6 +109,9 @@ fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
         Refusal::UnknownHold => (StatusCode::NOT_FOUND, "Hold not found"),
         Refusal::UnknownBooking => (StatusCode::NOT_FOUND, "Booking not found"),
         Refusal::UnknownRefund => (StatusCode::NOT_FOUND, "Refund not found"),
+        Refusal::UnknownCheckIn => (StatusCode::NOT_FOUND, "Check-in not found"),
+        Refusal::CodeReplaced => (StatusCode::CONFLICT, "The code was replaced"),
+        Refusal::VisitorReleases { .. } => (StatusCode::FORBIDDEN, "Only the visitor can release this hold"),
         Refusal::BookingCancelled => (StatusCode::CONFLICT, "The booking was cancelled"),
         Refusal::AlreadyIn { .. } => (StatusCode::CONFLICT, "Already checked in"),
         Refusal::OtherShowing { .. } => (StatusCode::CONFLICT, "The booking is for another showing"),
@@ -147,7 +154,9 @@ pub(super) fn refund_due(refund: &Resource, as_of: AsOf) -> Problem {
     let problem = Problem::new(StatusCode::CONFLICT, "refund-due", "Booking failed, refund due");
     let problem = problem.with("as_of", as_of);
     match refund {
-        Resource::Refund { booking, hold, payment_reference, reason } => problem
+        Resource::Refund { refund, booking, hold, payment_reference, reason, amount } => problem
+            .with("refund", refund)
+            .with("amount", amount)
             .with("booking", booking)
             .with("hold", hold)
             .with("payment_reference", payment_reference)

@@ -5,6 +5,7 @@ use axum::response::Response;
 use serde::Deserialize;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Showing, Titles};
+use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_http::body::{IdempotencyKey, Json, Path};
 use usher_http::problem::Problem;
@@ -14,7 +15,7 @@ use utoipa_axum::routes;
 
 use super::callers::{BoxOffice, Operator};
 use super::openapi::ShowingAnswer;
-use super::openings::{named, named_time};
+use super::openings::{named, named_time, named_time_or_null};
 use super::{Shared, answer};
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {
@@ -43,6 +44,18 @@ struct ShowingFields {
     /// Name of the hall's seating plan.
     #[schema(value_type = String, example = "gangnam-1")]
     plan: PlanName,
+    /// End time.
+    #[serde(default, with = "rfc3339::option")]
+    #[schema(value_type = Option<String>, format = DateTime, example = json!(null))]
+    ends_at: Option<Timestamp>,
+    /// The cinema or theatre, by which visitors choose among many showings.
+    #[schema(example = "Lumen Gangnam")]
+    venue: Option<String>,
+    /// The venue's city or region.
+    #[schema(example = "Seoul")]
+    region: Option<String>,
+    /// Prices that override the plan's.
+    prices: Option<Prices>,
 }
 
 /// Add a showing.
@@ -67,7 +80,7 @@ async fn add_showing(
     Operator(actor): Operator,
     Json(body): Json<ShowingFields>,
 ) -> Result<Response, Problem> {
-    let ShowingFields { title, titles, starts_at, time_zone, plan } = body;
+    let ShowingFields { title, titles, starts_at, time_zone, plan, ends_at, venue, region, prices } = body;
     let showing = Showing {
         showing,
         title,
@@ -76,6 +89,10 @@ async fn add_showing(
         time_zone,
         plan,
         cancelled: false,
+        ends_at,
+        venue,
+        region,
+        prices: prices.unwrap_or_default().composed(),
         released: Default::default(),
     };
     state.decide(opening, None, actor, Command::AddShowing { showing }).await
@@ -111,9 +128,24 @@ struct ShowingChanges {
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = String, required = false)]
     plan: Option<PlanName>,
+    /// End time; null removes it. If omitted, it moves with `starts_at`.
+    #[serde(default, deserialize_with = "named_time_or_null")]
+    #[schema(value_type = Option<String>, format = DateTime)]
+    ends_at: Option<Option<Timestamp>>,
+    /// The cinema or theatre; null removes it.
+    #[serde(default, deserialize_with = "named")]
+    #[schema(value_type = Option<String>)]
+    venue: Option<Option<String>>,
+    /// The venue's city or region; null removes it.
+    #[serde(default, deserialize_with = "named")]
+    #[schema(value_type = Option<String>)]
+    region: Option<Option<String>>,
+    /// Prices for new holds. They override the plan's and replace earlier overrides; `{}` restores the plan's.
+    /// Existing holds and bookings keep their prices.
+    prices: Option<Prices>,
 }
 
-/// Update, reschedule or cancel a showing, or change its hall.
+/// Update, reschedule or cancel a showing, or change its hall or prices.
 ///
 /// The id does not change. Rescheduling keeps the bookings.
 #[utoipa::path(
@@ -135,8 +167,21 @@ async fn change_showing(
     IdempotencyKey(id): IdempotencyKey,
     Json(body): Json<ShowingChanges>,
 ) -> Result<Response, Problem> {
-    let ShowingChanges { title, titles, starts_at, time_zone, cancelled, plan } = body;
-    let patch = ShowingPatch { title, titles, starts_at, time_zone, cancelled, plan };
+    let ShowingChanges {
+        title,
+        titles,
+        starts_at,
+        time_zone,
+        cancelled,
+        plan,
+        ends_at,
+        venue,
+        region,
+        prices,
+    } = body;
+    let prices = prices.map(Prices::composed);
+    let patch =
+        ShowingPatch { title, titles, starts_at, time_zone, cancelled, plan, ends_at, venue, region, prices };
     answer::as_change(state.decide(opening, Some(id), actor, Command::ChangeShowing { showing, patch }).await)
 }
 

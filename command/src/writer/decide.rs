@@ -172,7 +172,8 @@ impl<T> Partition<T> {
         let numbering = request.command.drawn().map(|drawn| Arc::clone(&drawn.numbering));
         let beacon_is_awaited = matches!(*event, Event::LobbyClosed(_));
         let beacon_is_past = matches!(*event, Event::DrawHeld(_) | Event::OpeningClosed(_));
-        let fact = Fact { command_id: request.id, digest: request.digest, event, numbering };
+        let by_visitor = matches!(request.actor, usher_events::ids::Actor::Visitor(_));
+        let fact = Fact { command_id: request.id, digest: request.digest, event, by_visitor, numbering };
         let (seq, chain) = (headers.seq, headers.chain);
         // Before the fold: counting a handle waits for all that was written.
         let (key, of) = (Some(opening.clone()), opening.clone());

@@ -192,7 +192,8 @@ impl PartitionState {
             (_, Some(key)) => {
                 let headers = record.headers;
                 let (command_id, digest) = (headers.command_id, headers.digest);
-                let fact = Fact { command_id, digest, event, numbering };
+                let by_visitor = headers.actor.starts_with("visitor:");
+                let fact = Fact { command_id, digest, event, by_visitor, numbering };
                 if pass_over && let Some(chained) = self.openings.get_mut(&key) {
                     chained.pass_over(&fact, headers.seq, headers.chain);
                     return Ok(verdict);

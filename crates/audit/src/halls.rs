@@ -5,7 +5,9 @@ use std::sync::{Arc, OnceLock};
 use hashbrown::HashMap;
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
 use usher_events::ids::{PlanName, SeatId, ShowingId};
-use usher_events::plan::{Plan, Seat, Showing};
+use usher_events::plan::{Money, Plan, Seat, SeatKind, Showing};
+use usher_events::prices::Prices;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
 /// A hall.
 #[derive(Debug, Default)]
@@ -17,6 +19,7 @@ pub struct Hall {
     /// Its seats, in the plan's order.
     pub seats: Vec<SeatId>,
     index: HashMap<SeatId, u32>,
+    prices: Prices,
     labels: OnceLock<Vec<Box<str>>>,
     categories: OnceLock<Vec<Box<str>>>,
 }
@@ -27,8 +30,9 @@ impl Hall {
         let index: HashMap<SeatId, u32> = seats.iter().cloned().zip(0..).collect();
         let blocked = plan.details.blocked_at_first();
         let blocked = blocked.into_iter().filter_map(|seat| index.get(seat).copied()).collect();
+        let prices = if keeps_plan { plan.details.prices() } else { Prices::default() };
         let plan = keeps_plan.then(|| Box::new(plan.clone()));
-        Self { plan, blocked, seats, index, ..Self::default() }
+        Self { plan, blocked, seats, index, prices, ..Self::default() }
     }
 
     /// What people call the hall.
@@ -54,6 +58,24 @@ impl Hall {
             let seats = self.plan.iter().flat_map(|plan| plan.seating.seats());
             seats.map(|seat| seat.category.as_str().into()).collect()
         })
+    }
+
+    /// A seat's standard price under a showing's `prices`.
+    pub fn price(&self, seat: u32, prices: &Prices) -> Option<Money> {
+        let (id, category) = self.seats.get(seat as usize).zip(self.categories().get(seat as usize))?;
+        prices.fare(&self.prices, id, category, None)?.price
+    }
+
+    /// A seat's price in the plan.
+    pub fn plan_price(&self, seat: &SeatId) -> Option<Money> {
+        self.price(self.find(seat)?, &Prices::default())
+    }
+
+    /// The seats that only the house can hold in `showing`.
+    pub(crate) fn kept(&self, showing: &Showing) -> impl Iterator<Item = u32> {
+        let kinds = self.plan.iter().flat_map(|plan| &plan.details.kinds);
+        let kept = kinds.filter(|(seat, kind)| **kind == SeatKind::House && !showing.released.contains(seat));
+        kept.filter_map(|(seat, _)| self.find(seat))
     }
 
     /// The seats that somebody may mean by `name`: its id, or what people call it.
@@ -120,7 +142,7 @@ impl Halls {
                 }
                 0
             }
-            _ => 0,
+            setup_events!() | queue_events!() | sale_events!() | writer_events!() => 0,
         }
     }
 

@@ -1,7 +1,6 @@
 //! All that happened in one opening, by visitor, by hold and by payment: what
 //! stories, reports, tables and comparisons are made from.
 
-mod on_sale;
 mod prices;
 mod sales;
 mod seats;
@@ -11,10 +10,14 @@ mod then;
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use usher_events::event::{DrawHeld, Event, OpeningScheduled, RefusalsCounted, TicketState};
-use usher_events::ids::{Hash, OpeningId, Ticket};
+use usher_events::event::{
+    DrawHeld, Event, OpeningRescheduled, OpeningScheduled, PolicyChanged, RefusalsCounted, TicketState,
+};
+use usher_events::ids::{ActedBy, Hash, OpeningId, Ticket};
+use usher_events::ledger::{self, Cause};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
+use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::Partition;
 use usher_log::record::Offset;
 
@@ -22,8 +25,8 @@ use crate::draw;
 use crate::halls::Halls;
 use crate::judge::Counted;
 
-pub use prices::{Sums, add};
-pub use sales::{Booking, Cancelled, End, Hold, Later, Refund, Sales, Span, Stay};
+pub use prices::{Sums, add, sums};
+pub use sales::{Booking, Cancelled, End, Hold, Later, Owed, Refund, Sales, Span, Stay};
 pub use seats::{Holder, Lost};
 pub use stock::Stock;
 
@@ -119,6 +122,7 @@ pub struct History {
     pub records: u64,
     pub first: (Moment, Hash),
     pub last: (Moment, Hash),
+    changes: stock::Changes,
     is_taken_over: bool,
     places: HashMap<Ticket, u32>,
     /// Whom the draw is about.
@@ -142,13 +146,27 @@ impl History {
         self.last = (when, headers.chain);
         if let Event::HallChanged(event) = &**event
             && let Some((showing, moved)) = self.halls.moved(&event.showing)
+            && let Some(shown) = self.halls.shown(showing)
         {
-            self.sales.reseat(showing, &moved);
+            self.sales.reseat(showing, &shown.hall, &moved);
         }
-        self.halls.see(event);
+        let added = self.halls.see(event);
         self.happened(when, event, &headers.actor);
-        let visitor = |ticket: &Ticket| self.places.get(ticket).copied();
-        self.sales.see(when, event, &headers.actor, &self.halls, visitor);
+        let entries = ledger::entries(event, Some(ActedBy::read(&headers.actor)));
+        self.changes.see(when, event, &entries, &self.halls, added);
+        for entry in &entries {
+            let visitor = entry.ticket.and_then(|ticket| self.find(&ticket));
+            self.sales.see((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
+        }
+        let is_act = entries.first().is_some_and(|entry| match entry.cause {
+            Cause::Blocked(_) | Cause::Unblocked => !matches!(**event, Event::HouseSeatsReleased(_)),
+            Cause::MovedFrom { .. } | Cause::Cancelled => true,
+            Cause::Held => entry.is_house(),
+            _ => false,
+        });
+        if is_act {
+            self.act(when, &headers.actor, event);
+        }
     }
 
     /// A new writer took over.
@@ -235,38 +253,8 @@ impl History {
             Event::BookingConfirmed(booked) if booked.visit_ended => {
                 self.step(when, &booked.ticket, How::Booked, TicketState::Done, None);
             }
-            Event::OpeningRescheduled(_)
-            | Event::PlanAdded(_)
-            | Event::ShowingAdded(_)
-            | Event::ShowingChanged(_)
-            | Event::HallChanged(_)
-            | Event::HouseSeatsReleased(_)
-            | Event::BookingMoved(_)
-            | Event::SeatsBlocked(_)
-            | Event::SeatsUnblocked(_)
-            | Event::PolicyChanged(_)
-            | Event::MessageChanged(_)
-            | Event::OpeningOpened(_)
-            | Event::OpeningPaused(_)
-            | Event::OpeningResumed(_)
-            | Event::OpeningDrained(_)
-            | Event::OpeningClosed(_)
-            | Event::BookingCancelled(_) => self.act(when, actor, event),
-            Event::SeatsHeld(held) if held.ticket == Ticket::HOUSE => self.act(when, actor, event),
-            Event::SeatsHeld(_)
-            | Event::HoldSwapped(_)
-            | Event::HoldExtended(_)
-            | Event::PaymentStarted(_)
-            | Event::PaymentEnded(_)
-            | Event::HoldReleased(_)
-            | Event::HoldsExpired(_)
-            | Event::BookingConfirmed(_)
-            | Event::RefundDue(_)
-            | Event::RefundPaid(_)
-            | Event::CheckedIn(_)
-            | Event::WriterClaimed(_)
-            | Event::KeysChanged(_)
-            | Event::WriterAlive(_) => {}
+            setup_events!() => self.act(when, actor, event),
+            sale_events!() | writer_events!() => {}
         }
     }
 
@@ -304,30 +292,34 @@ impl History {
         self.places.get(ticket).copied()
     }
 
+    /// How many visitors booked, whether or not they cancelled later.
+    pub fn buyers(&self) -> usize {
+        let buyers =
+            self.sales.bookings.iter().filter_map(|booking| self.sales.hold_of(booking.hold).visitor);
+        buyers.collect::<std::collections::HashSet<u32>>().len()
+    }
+
     /// The opening as it was announced.
     pub fn announced(&self) -> Option<&OpeningScheduled> {
-        match self.scheduled.as_deref() {
-            Some(Event::OpeningScheduled(event)) => Some(event),
-            _ => None,
-        }
+        if let Event::OpeningScheduled(event) = self.scheduled.as_deref()? { Some(event) } else { None }
     }
 
     /// What people read, as it was last.
     pub fn title(&self) -> &str {
-        let renamed = self.acts.iter().rev().find_map(|act| match &*act.event {
-            Event::OpeningRescheduled(event) => Some(event.title.as_str()),
-            _ => None,
-        });
+        let renamed = self.rescheduled().map(|event| event.title.as_str());
         renamed.or_else(|| self.announced().map(|event| event.title.as_str())).unwrap_or_default()
+    }
+
+    /// The last change of its title or times.
+    fn rescheduled(&self) -> Option<&OpeningRescheduled> {
+        let mut events = self.acts.iter().rev().map(|act| &*act.event);
+        events.find_map(|event| if let Event::OpeningRescheduled(event) = event { Some(event) } else { None })
     }
 
     /// When it opens and when it closes, as it was scheduled last.
     fn times(&self) -> (Timestamp, Timestamp) {
-        let last = self.acts.iter().rev().find_map(|act| match &*act.event {
-            Event::OpeningRescheduled(event) => Some((event.opens_at, event.closes_at)),
-            Event::OpeningScheduled(event) => Some((event.opens_at, event.closes_at)),
-            _ => None,
-        });
+        let last = self.rescheduled().map(|event| (event.opens_at, event.closes_at));
+        let last = last.or_else(|| self.announced().map(|event| (event.opens_at, event.closes_at)));
         last.unwrap_or_default()
     }
 
@@ -360,10 +352,13 @@ impl History {
 
     /// The rules with the time from which on they were in force, in order.
     pub fn policies(&self) -> impl Iterator<Item = (Moment, &Policy)> {
-        self.acts.iter().filter_map(|act| match &*act.event {
-            Event::OpeningScheduled(event) => Some((act.when, &event.policy)),
-            Event::PolicyChanged(event) => Some((act.when, &event.policy)),
-            _ => None,
+        self.acts.iter().filter_map(|act| {
+            let (Event::OpeningScheduled(OpeningScheduled { policy, .. })
+            | Event::PolicyChanged(PolicyChanged { policy, .. })) = &*act.event
+            else {
+                return None;
+            };
+            Some((act.when, policy))
         })
     }
 

@@ -25,6 +25,9 @@ pub struct DoorCode {
     pub reference: String,
     /// What people call the seats.
     pub seats: Vec<String>,
+    /// The number of seats, if `seats` lists only the first ones of a large booking.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub count: Option<usize>,
 }
 
 impl ReceiptKeys {

@@ -28,7 +28,9 @@ impl Aggregate for Opening {
     async fn handle(&mut self, request: Request, (): &(), sink: &EventSink<Self>) -> Result<(), Refusal> {
         if let Decision::Accepted(event) = self.decide(&request)? {
             let (command_id, digest) = (request.id, request.digest);
-            sink.write(Fact { command_id, digest, event: event.into(), numbering: None }, self).await;
+            let by_visitor = matches!(request.actor, usher_events::ids::Actor::Visitor(_));
+            sink.write(Fact { command_id, digest, event: event.into(), by_visitor, numbering: None }, self)
+                .await;
         }
         Ok(())
     }

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use serde::{Serialize, Serializer};
 use usher_events::ids::SeatId;
 use usher_events::plan::SeatLabel;
+use usher_events::prices::Prices;
 
 use super::choosing::{FreeSeats, PlaceRules, Vacancy};
 use super::seats::Hall;
@@ -28,6 +29,7 @@ pub enum Alternative {
 pub struct Search {
     pub(super) hall: Arc<Hall>,
     pub(super) vacancy: Arc<Vacancy>,
+    pub(super) prices: Prices,
     /// Those of who asks, which are free for them.
     pub(super) own: Vec<u32>,
     pub(super) rules: PlaceRules,
@@ -52,9 +54,9 @@ impl Alternative {
 
     /// What people call `refused` seats, and these if somebody has looked for them.
     pub fn places<'a>(&'a self, refused: impl IntoIterator<Item = &'a SeatId>) -> Vec<SeatLabel> {
-        let Some(Search { hall, .. }) = self.search().map(Arc::as_ref) else { return Vec::new() };
+        let Some(Search { hall, prices, .. }) = self.search().map(Arc::as_ref) else { return Vec::new() };
         let found = if let Self::Sought(_, Some(found)) = self { found.as_slice() } else { &[] };
-        hall.places(refused.into_iter().chain(found).filter_map(|seat| hall.find(seat)))
+        hall.offered(refused.into_iter().chain(found).filter_map(|seat| hall.find(seat)), prices)
     }
 
     fn search(&self) -> Option<&Arc<Search>> {

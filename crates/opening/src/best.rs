@@ -19,10 +19,14 @@ impl Opening {
         ticket: Ticket,
         showing: &ShowingId,
         best: &Best,
+        ticket_types: &[String],
     ) -> Result<Decision, Refusal> {
         self.may_hold(now, &ticket)?;
         let count = best.count as usize;
         check_size("best.count", count, MAX_BEST)?;
+        if !ticket_types.is_empty() && ticket_types.len() != count {
+            return Err(Refusal::invalid("best.ticket_types", "expected one type for each seat"));
+        }
         self.check_limit(&ticket, count, None)?;
         let unknown = || Refusal::UnknownShowing { showing: showing.clone() };
         let at = self.find_showing(showing).ok_or_else(unknown)?;
@@ -38,7 +42,16 @@ impl Opening {
         let (rules, vacancy) = (self.place_rules(now, ticket, shown), &*shown.vacancy);
         let free = FreeSeats { floor: &hall.floor, rules, vacancy, wheelchair: best.wheelchair };
         match free.best(count, category, best.relax) {
-            Some(choice) => Ok(self.keep(now, hold, ticket, showing, hall.ids(&choice.seats))),
+            Some(choice) => {
+                let seats = hall.ids(&choice.seats);
+                let ticket_types = seats.iter().cloned().zip(ticket_types.iter().cloned()).collect();
+                let fares =
+                    self.fares(at, &choice.seats, &ticket_types, None).map_err(|refusal| match refusal {
+                        Refusal::Invalid { problem, .. } => Refusal::invalid("best.ticket_types", problem),
+                        other => other,
+                    })?;
+                Ok(self.keep(now, hold, ticket, showing, seats, fares))
+            }
             None => Err(Refusal::NoSuchChoice {
                 showing: showing.clone(),
                 count: best.count,

@@ -1,5 +1,7 @@
 //! What may be asked of an opening.
 
+mod ids;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -9,11 +11,11 @@ use usher_events::ids::{
     Actor, AdmissionId, BookingId, CheckInId, CommandId, ExtensionId, Hash, HoldId, OpeningId, PaymentId,
     PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
-use usher_events::plan::{Plan, Showing, Titles};
+use usher_events::plan::{Money, Plan, Showing, Titles};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
-use uuid::Uuid;
 
+pub use self::ids::schedule_id;
 use super::check_ins::Arrival;
 use super::choosing::Best;
 use super::entries::Numbering;
@@ -42,6 +44,9 @@ pub struct Schedule {
     /// The same in other languages.
     #[serde(skip_serializing_if = "Titles::is_empty")]
     pub titles: Titles,
+    /// The URL of its poster.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub poster: Option<String>,
     /// When the lobby closes and the opening opens.
     pub opens_at: Timestamp,
     /// When it starts to drain by itself, if it does.
@@ -97,6 +102,9 @@ pub enum Command {
         title: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
         titles: Option<Titles>,
+        /// `Some(None)` removes it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        poster: Option<Option<String>>,
         opens_at: Option<Timestamp>,
         /// `Some(None)` takes it away.
         drains_at: Option<Option<Timestamp>>,
@@ -165,9 +173,20 @@ pub enum Command {
         /// Whether somebody who sits there comes in a wheelchair.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         wheelchair: bool,
+        /// Seats that are not listed get the default type.
+        #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+        ticket_types: BTreeMap<SeatId, String>,
     },
     /// Keep the best free seats for the visitor.
-    HoldBest { hold: HoldId, ticket: Ticket, showing: ShowingId, best: Best },
+    HoldBest {
+        hold: HoldId,
+        ticket: Ticket,
+        showing: ShowingId,
+        best: Best,
+        /// One for each seat, or none.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        ticket_types: Vec<String>,
+    },
     /// Exchange the seats of a live hold for these, or change nothing.
     Swap {
         hold: HoldId,
@@ -176,11 +195,19 @@ pub enum Command {
         /// As for a new hold.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         wheelchair: bool,
+        /// Seats that are not listed keep their type, or get the default.
+        #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+        ticket_types: BTreeMap<SeatId, String>,
     },
     /// Keep them longer.
     Extend { hold: HoldId, ticket: Ticket, extension: ExtensionId },
     /// Begin to pay for them: until that ends they are not swapped.
-    StartPayment { hold: HoldId, payment: PaymentId },
+    StartPayment {
+        hold: HoldId,
+        payment: PaymentId,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pay_by: Option<Timestamp>,
+    },
     /// A payment ended without money.
     EndPayment { hold: HoldId, payment: PaymentId },
     /// Give them back.
@@ -193,6 +220,9 @@ pub enum Command {
         /// What was paid for, if that is said.
         #[serde(skip_serializing_if = "Option::is_none")]
         seats: Option<Vec<SeatId>>,
+        /// The amount for each seat, if that is said.
+        #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+        paid: BTreeMap<SeatId, Money>,
     },
     /// Give a booking's seats back, or one of them.
     Cancel {
@@ -204,6 +234,10 @@ pub enum Command {
     Move { booking: BookingId, seats: Vec<SeatId>, block: Option<String> },
     /// Let a booking's guests in.
     CheckIn { check_in: CheckInId, arrival: Arrival },
+    /// Undo a check-in.
+    UndoCheckIn { check_in: CheckInId },
+    /// Give a booking a new reference and door code.
+    ReplaceCode { booking: BookingId },
     /// Note that money has gone back.
     PayBack { refund: RefundId },
 
@@ -238,18 +272,6 @@ pub enum Command {
     CloseOnTime,
     /// Timer: there were refusals in the last minute.
     CountRefusals { since: Timestamp, by_reason: BTreeMap<String, u64>, by_seat: Vec<SeatRefusals> },
-}
-
-/// Where a command's id comes from.
-enum IdFrom {
-    /// It is that of what the client named.
-    Resource(Uuid),
-    /// The sender chose it: an `Idempotency-Key`.
-    Sender,
-    /// It is made from what is asked.
-    WhatIsAsked,
-    /// It is made from the opening's id, by [`schedule_id`].
-    Opening,
 }
 
 impl Command {
@@ -290,189 +312,4 @@ impl Command {
             *drawn = None;
         }
     }
-
-    /// Where its id comes from.
-    fn id_from(&self) -> IdFrom {
-        match self {
-            Self::Schedule(_) => IdFrom::Opening,
-            Self::AdmitByHand { admission, .. } => IdFrom::Resource(admission.0),
-            Self::Hold { hold, .. } | Self::HoldBest { hold, .. } => IdFrom::Resource(hold.0),
-            Self::Extend { extension, .. } => IdFrom::Resource(extension.0),
-            Self::StartPayment { payment, .. } => IdFrom::Resource(payment.0),
-            Self::Confirm { booking, .. } => IdFrom::Resource(booking.0),
-            Self::CheckIn { check_in, .. } => IdFrom::Resource(check_in.0),
-            Self::Reschedule { .. }
-            | Self::ChangeShowing { .. }
-            | Self::BlockSeats { .. }
-            | Self::UnblockSeats { .. }
-            | Self::ChangePolicy { .. }
-            | Self::SetMessage { .. }
-            | Self::Swap { .. }
-            | Self::Move { .. }
-            | Self::Pause
-            | Self::Resume
-            | Self::Drain
-            | Self::Close => IdFrom::Sender,
-            Self::AddPlan { .. }
-            | Self::AddShowing { .. }
-            | Self::CallOff { .. }
-            | Self::BringBeacon { .. }
-            | Self::Join { .. }
-            | Self::JoinAs { .. }
-            | Self::Leave { .. }
-            | Self::Enter { .. }
-            | Self::LeaveWindow { .. }
-            | Self::AskWhenOver
-            | Self::AskSubjects
-            | Self::AskTicket { .. }
-            | Self::AskReceipt { .. }
-            | Self::AskBooking { .. }
-            | Self::AskCalled { .. }
-            | Self::EndPayment { .. }
-            | Self::Release { .. }
-            | Self::Cancel { .. }
-            | Self::PayBack { .. }
-            | Self::CloseLobby { .. }
-            | Self::HoldDraw(_)
-            | Self::Open
-            | Self::AdmitNext
-            | Self::ExpireAdmissions
-            | Self::EndVisits
-            | Self::ExpireHolds
-            | Self::ExtendForPayment { .. }
-            | Self::OpenSeats
-            | Self::GoAway { .. }
-            | Self::Return { .. }
-            | Self::DrainOnTime
-            | Self::CloseOnTime
-            | Self::CountRefusals { .. } => IdFrom::WhatIsAsked,
-        }
-    }
-
-    /// The id of a command whose resource the client named, or that can
-    /// happen only once to it; none where an `Idempotency-Key` is needed.
-    pub fn own_id(&self, digest: &Hash) -> Option<CommandId> {
-        match self.id_from() {
-            IdFrom::Resource(id) => Some(CommandId(id)),
-            IdFrom::WhatIsAsked => Some(derived_id(digest)),
-            IdFrom::Sender | IdFrom::Opening => None,
-        }
-    }
-
-    /// Whether its id was chosen by whoever sent it, and so is taken for
-    /// whatever else comes with it. Ids that are made from what is asked can
-    /// be foreseen: who takes one of them first must be in nobody's way.
-    pub(super) fn has_chosen_id(&self) -> bool {
-        matches!(self.id_from(), IdFrom::Resource(_) | IdFrom::Sender)
-    }
-
-    /// A timer's id: made from what is due and when.
-    pub fn timer_id(&self, opening: &OpeningId, due: Timestamp) -> CommandId {
-        let mut hasher = blake3::Hasher::new();
-        hasher.update(opening.as_str().as_bytes()).update(b"\0").update(self.name().as_bytes());
-        hasher.update(&due.0.to_le_bytes());
-        // All bookings of a showing are due at once.
-        if let Self::CallOff { booking } = self {
-            hasher.update(booking.0.as_bytes());
-        }
-        derived_id(&Hash(hasher.finalize().into()))
-    }
-
-    /// The command's name, as logs and the `actor` of timers show it.
-    pub fn name(&self) -> &'static str {
-        match self {
-            Self::Schedule(_) => "schedule",
-            Self::Reschedule { .. } => "reschedule",
-            Self::AddPlan { .. } => "add-plan",
-            Self::AddShowing { .. } => "add-showing",
-            Self::ChangeShowing { .. } => "change-showing",
-            Self::BlockSeats { .. } => "block-seats",
-            Self::UnblockSeats { .. } => "unblock-seats",
-            Self::CallOff { .. } => "call-off",
-            Self::ChangePolicy { .. } => "change-policy",
-            Self::SetMessage { .. } => "set-message",
-            Self::Pause => "pause",
-            Self::Resume => "resume",
-            Self::Drain => "drain",
-            Self::Close => "close",
-            Self::BringBeacon { .. } => "bring-beacon",
-            Self::Join { .. } => "join",
-            Self::JoinAs { .. } => "join-as",
-            Self::Leave { .. } => "leave",
-            Self::Enter { .. } => "enter",
-            Self::LeaveWindow { .. } => "leave-window",
-            Self::OpenSeats => "open-seats",
-            Self::AskWhenOver => "ask-when-over",
-            Self::AskSubjects => "ask-subjects",
-            Self::AskTicket { .. } => "ask-ticket",
-            Self::AskReceipt { .. } => "ask-receipt",
-            Self::AskBooking { .. } => "ask-booking",
-            Self::AskCalled { .. } => "ask-called",
-            Self::AdmitByHand { .. } => "admit-by-hand",
-            Self::Hold { .. } => "hold",
-            Self::HoldBest { .. } => "hold-best",
-            Self::Swap { .. } => "swap",
-            Self::Extend { .. } => "extend",
-            Self::StartPayment { .. } => "start-payment",
-            Self::EndPayment { .. } => "end-payment",
-            Self::Release { .. } => "release",
-            Self::Confirm { .. } => "confirm",
-            Self::Cancel { .. } => "cancel",
-            Self::Move { .. } => "move",
-            Self::CheckIn { .. } => "check-in",
-            Self::PayBack { .. } => "pay-back",
-            Self::CloseLobby { .. } => "close-lobby",
-            Self::HoldDraw(_) => "draw",
-            Self::Open => "open",
-            Self::AdmitNext => "admit",
-            Self::ExpireAdmissions => "expire-admissions",
-            Self::EndVisits => "end-visits",
-            Self::ExpireHolds => "expire-holds",
-            Self::ExtendForPayment { .. } => "extend-for-payment",
-            Self::GoAway { .. } => "go-away",
-            Self::Return { .. } => "return",
-            Self::DrainOnTime => "drain-on-time",
-            Self::CloseOnTime => "close-on-time",
-            Self::CountRefusals { .. } => "count-refusals",
-        }
-    }
-
-    /// Whether an accepted one is remembered by its id. What a ticket's own
-    /// state tells, and what timers do, need not be.
-    pub(super) fn is_remembered(event: &usher_events::event::Event) -> bool {
-        use usher_events::event::Event::*;
-        !matches!(
-            event,
-            VisitorJoined(_)
-                | TicketMoved(_)
-                | VisitorLeft(_)
-                | VisitorsReturned(_)
-                | VisitorsWentAway(_)
-                | VisitorEntered(_)
-                | VisitsEnded(_)
-                | LobbyClosed(_)
-                | DrawHeld(_)
-                | OpeningOpened(_)
-                | AdmissionsExpired(_)
-                | HoldsExpired(_)
-                | HoldReleased(_)
-                | PaymentEnded(_)
-                | RefundPaid(_)
-                | RefusalsCounted(_)
-        ) && !matches!(event, SeatsUnblocked(unblocked) if !unblocked.by_hand)
-            && !matches!(event, VisitorsAdmitted(admitted) if admitted.admission.is_none())
-            && !matches!(event, HoldExtended(extended) if extended.extension == ExtensionId::FOR_PAYMENT)
-    }
-}
-
-/// The id of the command that schedules `opening`: an opening's id is never
-/// reused, so it is made from that alone.
-pub fn schedule_id(opening: &OpeningId) -> CommandId {
-    derived_id(&Hash(blake3::hash(opening.as_str().as_bytes()).into()))
-}
-
-fn derived_id(digest: &Hash) -> CommandId {
-    let mut bytes = [0; 16];
-    bytes.copy_from_slice(&digest.0[..16]);
-    CommandId(Uuid::new_v8(bytes))
 }

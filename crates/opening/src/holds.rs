@@ -1,21 +1,27 @@
 //! Holds: seats kept for one visitor until a deadline.
 
+mod fold;
+
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use usher_events::event::{
     ExpiredHold, HoldExtended, HoldReleased, HoldSwapped, HoldsExpired, ReleasedHold, SeatsHeld, TicketState,
 };
 use usher_events::ids::{Actor, ExtensionId, HoldId, PaymentId, SeatId, ShowingId, Ticket};
-use usher_events::states::SeatState;
+use usher_events::plan::SeatLabel;
+use usher_events::prices::Fares;
 use usher_events::states::{HoldState, OpeningState};
 use usher_events::time::Timestamp;
 
 use super::seats::NamedSeats;
+use super::slow_payments::Slow;
 use super::visits::Visit;
-use super::{ApplyError, Decision, MAX_MEMBERS, Opening, Refusal, Resource, as_many_as_fit};
+use super::{Decision, MAX_MEMBERS, Opening, Refusal, Resource, as_many_as_fit};
 
 /// The most seats of one hold, whoever has it: when all of them are swapped
 /// for as many others, one event still lists both.
-const MAX_SEATS_OF_HOLD: usize = MAX_MEMBERS / 2;
+pub(super) const MAX_SEATS_OF_HOLD: usize = MAX_MEMBERS / 2;
 /// How often one visit may choose seats, by new holds and by swaps: far more
 /// than anybody needs, and an end to what one visitor adds to the log.
 const MAX_CHOICES: u32 = 200;
@@ -35,12 +41,29 @@ pub(super) struct Hold {
     /// Whether the seats are others than at first, or than when somebody began
     /// to pay.
     pub(super) swapped: bool,
+    /// Whether somebody ever began to pay.
+    pub(super) was_paying: bool,
+    pub(super) fares: Fares,
+    /// Set while a payment with a deadline of its own is under way.
+    pub(super) slow: Option<Box<Slow>>,
+    /// Its seats, if the showing has left their hall. A payment for them can still arrive.
+    pub(super) former_places: Box<[SeatLabel]>,
+}
+
+/// The seats that somebody asks for.
+pub(super) struct Choice<'a> {
+    pub(super) seats: &'a [SeatId],
+    pub(super) wheelchair: bool,
+    pub(super) ticket_types: &'a BTreeMap<SeatId, String>,
 }
 
 /// What one person has of the seats, with all of their tickets.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Visitor {
+    /// Those that end with the visit.
     pub(super) live_holds: Vec<HoldId>,
+    /// Those that wait for a slow payment.
+    pub(super) slow_holds: Vec<HoldId>,
     pub(super) booked_seats: u32,
 }
 
@@ -56,16 +79,16 @@ impl Opening {
         hold: HoldId,
         ticket: Ticket,
         showing: &ShowingId,
-        seats: &[SeatId],
-        wheelchair: bool,
+        &Choice { seats, wheelchair, ticket_types }: &Choice<'_>,
     ) -> Result<Decision, Refusal> {
         self.may_hold(now, &ticket)?;
         check_size("seats", seats.len(), MAX_SEATS_OF_HOLD)?;
         self.check_limit(&ticket, seats.len(), None)?;
         let (at, indexes) = self.known_seats(showing, seats)?;
         self.check_sold(now, &ticket, at)?;
+        let fares = self.fares(at, &indexes, ticket_types, None)?;
         self.check_places(now, ticket, at, &[], &indexes, wheelchair)?;
-        Ok(self.keep(now, hold, ticket, showing, seats.to_vec()))
+        Ok(self.keep(now, hold, ticket, showing, seats.to_vec(), fares))
     }
 
     pub(super) fn keep(
@@ -75,10 +98,13 @@ impl Opening {
         ticket: Ticket,
         showing: &ShowingId,
         seats: Vec<SeatId>,
+        fares: Fares,
     ) -> Decision {
         let expires_at = now.plus_s(self.policy.hold_for_s);
         let (leave_by, showing) = (self.leave_by(&ticket, expires_at), showing.clone());
-        Decision::Accepted(SeatsHeld { at: now, hold, ticket, showing, seats, expires_at, leave_by }.into())
+        Decision::Accepted(
+            SeatsHeld { at: now, hold, ticket, showing, seats, expires_at, leave_by, fares }.into(),
+        )
     }
 
     /// When the visit ends that has a hold until `expires_at`.
@@ -146,7 +172,7 @@ impl Opening {
     }
 
     fn held_seats(&self, ticket: &Ticket, but: Option<HoldId>) -> u32 {
-        let kept = self.live_holds(ticket).filter(|(id, _)| Some(*id) != but);
+        let kept = self.live_holds(ticket).chain(self.slow_holds(ticket)).filter(|(id, _)| Some(*id) != but);
         kept.map(|(_, hold)| u32::try_from(hold.seats.len()).unwrap_or(u32::MAX)).sum()
     }
 
@@ -163,8 +189,7 @@ impl Opening {
         now: Timestamp,
         hold: HoldId,
         ticket: Ticket,
-        seats: &[SeatId],
-        wheelchair: bool,
+        &Choice { seats, wheelchair, ticket_types }: &Choice<'_>,
     ) -> Result<Decision, Refusal> {
         let found = self.own_live_hold(hold, ticket)?;
         self.may_choose(&ticket)?;
@@ -177,18 +202,22 @@ impl Opening {
         let (at, indexes) = self.known_seats(&showing, seats)?;
         let given_back: Vec<u32> =
             found.seats.iter().copied().filter(|seat| !indexes.contains(seat)).collect();
-        if given_back.is_empty() && indexes.len() == found.seats.len() {
+        let fares = self.fares(at, &indexes, ticket_types, Some(found))?;
+        let has_same_seats = given_back.is_empty() && indexes.len() == found.seats.len();
+        if has_same_seats && fares == found.fares {
             return Ok(Decision::Already);
         }
         // Seats may be given back after the sale, too.
         if indexes.iter().any(|seat| !found.seats.contains(seat)) {
             self.check_sold(now, &ticket, at)?;
         }
-        self.check_places(now, ticket, at, &found.seats, &indexes, wheelchair)?;
+        if !has_same_seats {
+            self.check_places(now, ticket, at, &found.seats, &indexes, wheelchair)?;
+        }
         let freed = self.hall_of(at).map(|hall| hall.ids(&given_back)).unwrap_or_default();
         let (seats, expires_at) = (seats.to_vec(), found.expires_at);
         Ok(Decision::Accepted(
-            HoldSwapped { at: now, hold, ticket, showing, freed, seats, expires_at }.into(),
+            HoldSwapped { at: now, hold, ticket, showing, freed, seats, expires_at, fares }.into(),
         ))
     }
 
@@ -208,6 +237,9 @@ impl Opening {
             _ => ticket,
         };
         let found = self.own_live_hold(hold, ticket)?;
+        if found.slow.is_some() {
+            return Err(Refusal::PaymentUnderWay { hold });
+        }
         if self.extensions_left(&ticket) == Some(0) {
             return Err(Refusal::NoMoreExtensions { max_extensions: self.policy.max_extensions });
         }
@@ -227,8 +259,23 @@ impl Opening {
         (*ticket != Ticket::HOUSE).then(|| self.visits.get(ticket).map_or(0, left))
     }
 
-    /// Gives a live hold back.
-    pub(super) fn release(&self, now: Timestamp, hold: HoldId, ticket: Ticket) -> Result<Decision, Refusal> {
+    /// Gives a live hold back. The shop and staff may release a visitor's while it waits for a slow payment.
+    pub(super) fn release(
+        &self,
+        now: Timestamp,
+        actor: &Actor,
+        hold: HoldId,
+        ticket: Ticket,
+    ) -> Result<Decision, Refusal> {
+        let found = self.may_know(actor, hold)?;
+        let ticket = match actor {
+            Actor::Merchant(_) if found.state == HoldState::Live && found.slow.is_none() => {
+                return Err(Refusal::VisitorReleases { hold });
+            }
+            Actor::Merchant(_) => found.ticket,
+            Actor::Operator(_) if found.slow.is_some() => found.ticket,
+            _ => ticket,
+        };
         let found = self.own_hold(hold, ticket)?;
         match found.state {
             HoldState::Live => {
@@ -267,6 +314,7 @@ impl Opening {
 
     fn goes_on_for_payment(&self, hold: &Hold) -> bool {
         !hold.payments.is_empty()
+            && hold.slow.is_none()
             && !self.is_called_off(hold.showing)
             && self.extensions_left(&hold.ticket).is_some_and(|left| left > 0)
     }
@@ -292,8 +340,8 @@ impl Opening {
         Ok(Decision::Accepted(HoldsExpired { at: now, holds }.into()))
     }
 
-    /// The live holds of the person with `ticket`. Only one of their tickets
-    /// is inside at a time, and a visit ends with its holds.
+    /// The live holds that end with the visit of the person with `ticket`. Only one of their tickets is inside at
+    /// a time.
     pub(super) fn live_holds(&self, ticket: &Ticket) -> impl Iterator<Item = (HoldId, &Hold)> {
         let ids = self
             .visitors
@@ -316,8 +364,12 @@ impl Opening {
     }
 
     /// What people call some seats of a showing.
-    pub(super) fn places_of(&self, showing: u32, seats: &[u32]) -> NamedSeats {
-        NamedSeats { hall: self.hall_of(showing as usize).cloned(), seats: seats.to_vec() }
+    pub(super) fn places_of(&self, showing: u32, seats: &[u32], fares: &Fares) -> NamedSeats {
+        NamedSeats {
+            hall: self.hall_of(showing as usize).cloned(),
+            seats: seats.to_vec(),
+            fares: fares.clone(),
+        }
     }
 
     pub(super) fn hold_resource(&self, hold: HoldId, extension: Option<ExtensionId>) -> Resource {
@@ -327,101 +379,12 @@ impl Opening {
             state: found.state,
             showing: self.showing_id(found),
             seats: self.seat_ids(found),
-            places: self.places_of(found.showing, &found.seats),
+            places: self.places_of(found.showing, &found.seats, &found.fares),
             expires_at: found.expires_at,
             extensions_left: self.extensions_left(&found.ticket),
             paying: found.state == HoldState::Live && !found.payments.is_empty(),
+            pay_by: (found.state == HoldState::Live && found.slow.is_some()).then_some(found.expires_at),
             extension,
-        }
-    }
-
-    // --- fold -------------------------------------------------------------
-
-    pub(super) fn seats_held(&mut self, event: &SeatsHeld) -> Result<(), ApplyError> {
-        let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
-        self.set_seats(showing, &seats, SeatState::Held);
-        let hold = Hold {
-            ticket: event.ticket,
-            showing: u32::try_from(showing).unwrap_or(u32::MAX),
-            seats,
-            state: HoldState::Live,
-            expires_at: event.expires_at,
-            max_seats: self.policy.max_seats,
-            payments: Vec::new(),
-            swapped: false,
-        };
-        self.holds.insert(event.hold, hold);
-        self.ending_holds.insert((event.expires_at, event.hold));
-        let visitor = self.visitors.entry(self.first_ticket(&event.ticket)).or_default();
-        self.holding += u32::from(visitor.live_holds.is_empty() && event.ticket != Ticket::HOUSE);
-        visitor.live_holds.push(event.hold);
-        self.seats_chosen(&event.ticket);
-        self.queue.set_deadline_of(&event.ticket, event.leave_by);
-        Ok(())
-    }
-
-    pub(super) fn seats_chosen(&mut self, ticket: &Ticket) {
-        if let Some(visit) = self.visits.get_mut(ticket) {
-            visit.choices += 1;
-        }
-    }
-
-    pub(super) fn hold_swapped(&mut self, event: &HoldSwapped) -> Result<(), ApplyError> {
-        let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
-        let (_, freed) = self.find_seats(&event.showing, &event.freed)?;
-        self.set_seats(showing, &freed, SeatState::Free);
-        self.set_seats(showing, &seats, SeatState::Held);
-        let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
-        hold.seats = seats;
-        hold.max_seats = self.policy.max_seats;
-        hold.swapped = true;
-        self.seats_chosen(&event.ticket);
-        Ok(())
-    }
-
-    pub(super) fn hold_extended(&mut self, event: &HoldExtended) -> Result<(), ApplyError> {
-        let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
-        self.ending_holds.remove(&(hold.expires_at, event.hold));
-        hold.expires_at = event.expires_at;
-        self.ending_holds.insert((event.expires_at, event.hold));
-        if let Some(visit) = self.visits.get_mut(&event.ticket) {
-            visit.extensions += 1;
-        }
-        self.queue.set_deadline_of(&event.ticket, event.leave_by);
-        Ok(())
-    }
-
-    pub(super) fn hold_ended(&mut self, released: &ReleasedHold, state: HoldState) -> Result<(), ApplyError> {
-        let (showing, seats) = self.end_hold(released.hold, state)?;
-        self.set_seats(showing, &seats, SeatState::Free);
-        Ok(())
-    }
-
-    /// Ends a live hold; its seats are the caller's to set.
-    pub(super) fn end_hold(&mut self, id: HoldId, state: HoldState) -> Result<(usize, Vec<u32>), ApplyError> {
-        let person = self.first_ticket(&self.holds.get(&id).ok_or(ApplyError::Hold(id))?.ticket);
-        let hold = self.holds.get_mut(&id).ok_or(ApplyError::Hold(id))?;
-        hold.state = state;
-        hold.payments = Vec::new();
-        self.ending_holds.remove(&(hold.expires_at, id));
-        if let Some(visitor) = self.visitors.get_mut(&person) {
-            let held = !visitor.live_holds.is_empty() && person != Ticket::HOUSE;
-            visitor.live_holds.retain(|live| *live != id);
-            self.holding -= u32::from(held && visitor.live_holds.is_empty());
-        }
-        Ok((hold.showing as usize, hold.seats.clone()))
-    }
-
-    /// No live hold ends before `floor`.
-    pub(super) fn raise_holds(&mut self, floor: Timestamp) {
-        let early = self.ending_holds.iter().take_while(|(deadline, _)| *deadline < floor);
-        let early: Vec<(Timestamp, HoldId)> = early.copied().collect();
-        for (deadline, id) in early {
-            self.ending_holds.remove(&(deadline, id));
-            self.ending_holds.insert((floor, id));
-            if let Some(hold) = self.holds.get_mut(&id) {
-                hold.expires_at = floor;
-            }
         }
     }
 }

@@ -14,12 +14,14 @@ mod archive;
 mod as_pairs;
 mod attendance;
 mod best;
+mod cancelling;
 mod check_ins;
 mod choosing;
 mod command;
 mod deprecated;
 mod draw;
 mod entries;
+mod fares;
 mod halls;
 mod holds;
 mod left;
@@ -37,6 +39,7 @@ mod schedule;
 mod seats;
 mod settlement;
 mod showings;
+mod slow_payments;
 mod subjects;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -49,10 +52,13 @@ use std::sync::Arc;
 
 use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Beacon, Event, OpeningOpened, OpeningResumed};
+use usher_events::event::{
+    Beacon, BookingConfirmed, Event, HoldExtended, HoldSwapped, OpeningOpened, OpeningResumed,
+    PaymentStarted, RefundDue, SeatsHeld,
+};
 use usher_events::ids::{
-    Actor, AdmissionId, BookingId, CommandId, Hash, HoldId, PaymentReference, PlanName, RefundId, ShowingId,
-    Ticket,
+    Actor, AdmissionId, BookingId, CheckInId, CommandId, Hash, HoldId, PaymentReference, PlanName, RefundId,
+    ShowingId, Ticket,
 };
 use usher_events::plan::Titles;
 use usher_events::policy::Policy;
@@ -75,16 +81,16 @@ pub use seats::{Hall, NamedSeats};
 pub use showings::ShowingPatch;
 pub use timers::Due;
 
-use holds::{Hold, Visitor};
+use holds::{Choice, Hold, Visitor};
 use refunds::Refund;
 use seats::ShowingSeats;
-use settlement::{Booking, Settlement};
+use settlement::{Booking, Paid, Settlement};
 use subjects::Subjects;
 use visits::Visit;
 
 /// Goes up when the same events come to something else, or an opening is written
 /// otherwise: what another version kept of one is not used.
-pub const VERSION: u32 = 5;
+pub const VERSION: u32 = 6;
 
 /// The most members that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -98,6 +104,9 @@ pub struct Fact {
     pub digest: Hash,
     /// What happened.
     pub event: Arc<Event>,
+    /// Whether a visitor sent the command. A booking that its visitor confirms was not paid for.
+    #[serde(default)]
+    pub by_visitor: bool,
     /// A draw's numbers where they are known already; else its fold hashes.
     #[serde(skip)]
     pub numbering: Option<Arc<Numbering>>,
@@ -140,6 +149,7 @@ pub struct Opening {
     state: OpeningState,
     title: String,
     titles: Titles,
+    poster: Option<String>,
     opens_at: Timestamp,
     drains_at: Option<Timestamp>,
     closes_at: Timestamp,
@@ -175,8 +185,9 @@ pub struct Opening {
     /// How many visitors hold seats now.
     holding: u32,
     bookings: HashMap<BookingId, Booking>,
-    /// The same by what they are called at the door.
+    /// The same by what they are called at the door, or were before their code was replaced.
     references: HashMap<String, BookingId>,
+    check_ins: HashMap<CheckInId, BookingId>,
     refunds: HashMap<RefundId, Refund>,
     /// Those that are to be cancelled, since their showing was called off.
     called_off: BTreeSet<BookingId>,
@@ -239,9 +250,9 @@ impl Opening {
         let now = request.now;
         match &request.command {
             Command::Schedule(_) => Err(Refusal::IdReused),
-            Command::Reschedule { title, titles, opens_at, drains_at, closes_at } => {
-                let titles = (title.as_ref(), titles.as_ref());
-                self.reschedule(now, titles, *opens_at, *drains_at, *closes_at)
+            Command::Reschedule { title, titles, poster, opens_at, drains_at, closes_at } => {
+                let shown = (title.as_ref(), titles.as_ref(), poster.as_ref());
+                self.reschedule(now, shown, *opens_at, *drains_at, *closes_at)
             }
             Command::AddPlan { name, plan } => self.add_plan(now, name, plan),
             Command::AddShowing { showing } => self.add_showing(now, showing),
@@ -266,35 +277,40 @@ impl Opening {
             Command::AskBooking { booking } => {
                 self.known_booking(&request.actor, *booking).map(|_| Decision::Already)
             }
-            Command::AskCalled { reference } => {
-                self.booking_called(reference).map(|_| Decision::Already).ok_or(Refusal::UnknownBooking)
-            }
+            Command::AskCalled { reference } => self.booking_called(reference).map(|_| Decision::Already),
             Command::AdmitByHand { admission, count } => self.admit_by_hand(now, *admission, *count),
-            Command::Hold { hold, ticket, showing, seats, wheelchair } => {
-                self.hold(now, *hold, *ticket, showing, seats, *wheelchair)
+            Command::Hold { hold, ticket, showing, seats, wheelchair, ticket_types } => self.hold(
+                now,
+                *hold,
+                *ticket,
+                showing,
+                &Choice { seats, wheelchair: *wheelchair, ticket_types },
+            ),
+            Command::HoldBest { hold, ticket, showing, best, ticket_types } => {
+                self.hold_best(now, *hold, *ticket, showing, best, ticket_types)
             }
-            Command::HoldBest { hold, ticket, showing, best } => {
-                self.hold_best(now, *hold, *ticket, showing, best)
-            }
-            Command::Swap { hold, ticket, seats, wheelchair } => {
-                self.swap(now, *hold, *ticket, seats, *wheelchair)
+            Command::Swap { hold, ticket, seats, wheelchair, ticket_types } => {
+                self.swap(now, *hold, *ticket, &Choice { seats, wheelchair: *wheelchair, ticket_types })
             }
             Command::Extend { hold, ticket, extension } => {
                 self.extend(now, &request.actor, *hold, *ticket, *extension)
             }
-            Command::StartPayment { hold, payment } => {
-                self.start_payment(now, &request.actor, *hold, *payment)
+            Command::StartPayment { hold, payment, pay_by } => {
+                self.start_payment(now, &request.actor, *hold, *payment, *pay_by)
             }
             Command::EndPayment { hold, payment } => self.end_payment(now, *hold, *payment),
-            Command::Release { hold, ticket } => self.release(now, *hold, *ticket),
-            Command::Confirm { booking, hold, payment_reference, seats } => {
-                self.confirm(now, &request.actor, *booking, *hold, payment_reference, seats.as_deref())
+            Command::Release { hold, ticket } => self.release(now, &request.actor, *hold, *ticket),
+            Command::Confirm { booking, hold, payment_reference, seats, paid } => {
+                let payment = Paid { reference: payment_reference, seats: seats.as_deref(), amounts: paid };
+                self.confirm(now, &request.actor, *booking, *hold, &payment)
             }
             Command::Cancel { booking, seat } => self.cancel(now, &request.actor, *booking, seat.as_ref()),
             Command::Move { booking, seats, block } => {
                 self.move_booking(now, *booking, seats, block.as_ref())
             }
             Command::CheckIn { check_in, arrival } => self.check_in(now, *check_in, arrival),
+            Command::UndoCheckIn { check_in } => self.undo_check_in(now, *check_in),
+            Command::ReplaceCode { booking } => self.replace_code(now, *booking),
             Command::PayBack { refund } => self.pay_back(now, *refund),
             timer => self.decide_timer(now, timer),
         }
@@ -382,18 +398,14 @@ impl Opening {
                     self.hold_ended(&expired.released, HoldState::Expired)?;
                 }
             }
-            Event::BookingConfirmed(event) => self.booking_confirmed(event)?,
-            Event::BookingCancelled(event) => {
-                self.booking_cancelled(event)?;
-                self.owe(&fact.event, event.ticket, &event.payment_reference);
-            }
-            Event::RefundDue(event) => {
-                self.refund_due(event);
-                self.owe(&fact.event, event.ticket, &event.payment_reference);
-            }
+            Event::BookingConfirmed(event) => self.booking_confirmed(event, fact.by_visitor)?,
+            Event::BookingCancelled(event) => self.booking_cancelled(event)?,
+            Event::RefundDue(event) => self.refund_due(event),
             Event::RefundPaid(event) => self.refund_paid(event)?,
             Event::BookingMoved(event) => self.booking_moved(event)?,
             Event::CheckedIn(event) => self.checked_in(event)?,
+            Event::CheckInUndone(event) => self.check_in_undone(event)?,
+            Event::CodeReplaced(event) => self.code_replaced(event)?,
             Event::RefusalsCounted(_)
             | Event::WriterClaimed(_)
             | Event::KeysChanged(_)
@@ -403,54 +415,18 @@ impl Opening {
     }
 }
 
-/// The visitor whose resource `event` is about.
+/// The visitor whose resource `event` is about: they are told that its id is taken, and others that it is in use.
 fn visitor_of(event: &Event) -> Option<&Ticket> {
-    match event {
-        Event::SeatsHeld(event) => Some(&event.ticket),
-        Event::HoldSwapped(event) => Some(&event.ticket),
-        Event::HoldExtended(event) => Some(&event.ticket),
-        Event::PaymentStarted(event) => Some(&event.ticket),
-        Event::BookingConfirmed(event) => Some(&event.ticket),
-        Event::RefundDue(event) => Some(&event.ticket),
-        Event::OpeningScheduled(_)
-        | Event::OpeningRescheduled(_)
-        | Event::PlanAdded(_)
-        | Event::ShowingAdded(_)
-        | Event::ShowingChanged(_)
-        | Event::HallChanged(_)
-        | Event::HouseSeatsReleased(_)
-        | Event::SeatsBlocked(_)
-        | Event::SeatsUnblocked(_)
-        | Event::PolicyChanged(_)
-        | Event::MessageChanged(_)
-        | Event::OpeningOpened(_)
-        | Event::OpeningPaused(_)
-        | Event::OpeningResumed(_)
-        | Event::OpeningDrained(_)
-        | Event::OpeningClosed(_)
-        | Event::RefusalsCounted(_)
-        | Event::VisitorJoined(_)
-        | Event::TicketMoved(_)
-        | Event::VisitorLeft(_)
-        | Event::LobbyClosed(_)
-        | Event::DrawHeld(_)
-        | Event::VisitorsAdmitted(_)
-        | Event::AdmissionsExpired(_)
-        | Event::VisitorsWentAway(_)
-        | Event::VisitorsReturned(_)
-        | Event::VisitorEntered(_)
-        | Event::VisitsEnded(_)
-        | Event::PaymentEnded(_)
-        | Event::HoldReleased(_)
-        | Event::HoldsExpired(_)
-        | Event::BookingCancelled(_)
-        | Event::BookingMoved(_)
-        | Event::CheckedIn(_)
-        | Event::RefundPaid(_)
-        | Event::WriterClaimed(_)
-        | Event::KeysChanged(_)
-        | Event::WriterAlive(_) => None,
-    }
+    let (Event::SeatsHeld(SeatsHeld { ticket, .. })
+    | Event::HoldSwapped(HoldSwapped { ticket, .. })
+    | Event::HoldExtended(HoldExtended { ticket, .. })
+    | Event::PaymentStarted(PaymentStarted { ticket, .. })
+    | Event::BookingConfirmed(BookingConfirmed { ticket, .. })
+    | Event::RefundDue(RefundDue { ticket, .. })) = event
+    else {
+        return None;
+    };
+    Some(ticket)
 }
 
 /// The first of `items` that one event may list: with what they count for,

@@ -2,19 +2,19 @@
 
 use usher_events::event::BookingMoved;
 use usher_events::ids::{BookingId, SeatId, Ticket};
+use usher_events::plan::SeatLabel;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
 use super::schedule::check_text;
-use super::seats::Hall;
 use super::{ApplyError, Decision, Opening, Refusal};
 
 impl Opening {
     /// Gives a booking `seats` instead of its own, also after the sale. Seats may be among
     /// both. With a reason to `block` them, nobody gets those that it leaves.
     ///
-    /// A move changes no payment, so the new seats cost what the old ones did: whatever is
-    /// reckoned from a booking's seats, a refund too, stays true.
+    /// A move changes no payment. The new seats must currently cost the same as the old ones, and inherit their
+    /// ticket types and what was paid for them.
     pub(super) fn move_booking(
         &self,
         now: Timestamp,
@@ -43,9 +43,21 @@ impl Opening {
         }
         self.check_places(now, Ticket::HOUSE, at, &found.seats, &wanted, false)?;
         let hall = self.hall_of(at).ok_or(Refusal::UnknownPlan)?;
-        if prices(hall, &left) != prices(hall, &taken) {
+        let by_price = |seats: Vec<u32>| {
+            let prices =
+                hall.offered(seats.iter().copied(), &self.showings[at].showing.prices).into_iter().map(price);
+            let mut priced: Vec<_> = prices.zip(seats).collect();
+            priced.sort_by(|one, other| one.0.cmp(&other.0));
+            priced.into_iter().unzip::<_, _, Vec<_>, Vec<_>>()
+        };
+        let ((old_prices, left), (new_prices, taken)) = (by_price(left), by_price(taken));
+        if old_prices != new_prices {
             let problem = "their prices differ from those paid; cancel the booking and make a new one";
             return Err(Refusal::invalid("seats", problem));
+        }
+        let mut fares = found.fares.clone();
+        for (old, new) in hall.places(left.iter().copied()).iter().zip(hall.places(taken.iter().copied())) {
+            fares.set(&new, found.fares.of(old));
         }
         let moved = BookingMoved {
             at: now,
@@ -57,6 +69,7 @@ impl Opening {
             taken: hall.ids(&taken),
             seats: seats.to_vec(),
             blocked: block.cloned(),
+            fares,
         };
         Ok(Decision::Accepted(moved.into()))
     }
@@ -67,7 +80,13 @@ impl Opening {
         let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
         self.seats_blocked(&event.showing, &event.left, event.blocked.is_some())?;
         self.set_seats(showing, &seats, SeatState::Booked);
-        self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?.seats = seats;
+        let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
+        (booking.seats, booking.fares) = (seats, event.fares.only(&event.seats));
+        for seat in booking.check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats) {
+            if let Some((_, new)) = event.left.iter().zip(&event.taken).find(|(old, _)| *old == seat) {
+                *seat = new.clone();
+            }
+        }
         Ok(())
     }
 }
@@ -76,11 +95,6 @@ fn without(seats: &[u32], others: &[u32]) -> Vec<u32> {
     seats.iter().copied().filter(|seat| !others.contains(seat)).collect()
 }
 
-/// What each of some seats costs, the cheapest first.
-fn prices(hall: &Hall, seats: &[u32]) -> Vec<Option<(u64, String)>> {
-    let places = hall.places(seats.iter().copied()).into_iter();
-    let mut prices: Vec<_> =
-        places.map(|place| place.price.map(|price| (price.amount, price.currency))).collect();
-    prices.sort_unstable();
-    prices
+fn price(place: SeatLabel) -> Option<(u64, String)> {
+    place.price.map(|price| (price.amount, price.currency))
 }

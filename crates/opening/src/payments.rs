@@ -17,14 +17,20 @@ impl Opening {
         actor: &Actor,
         hold: HoldId,
         payment: PaymentId,
+        pay_by: Option<Timestamp>,
     ) -> Result<Decision, Refusal> {
         let ticket = self.may_know(actor, hold)?.ticket;
         let found = self.own_live_hold(hold, ticket)?;
+        if matches!(actor, Actor::Visitor(_)) && !self.visits.contains_key(&ticket) {
+            // The hold has outlasted the visit, whose limit of choices would bound these.
+            return Err(Refusal::Gone { state: self.entry_of(&ticket)?.state });
+        }
         self.check_choices(&ticket)?;
         if !self.has_room(found) {
             return Err(self.too_many_seats(&ticket, Some(hold)));
         }
-        Ok(Decision::Accepted(PaymentStarted { at: now, hold, ticket, payment }.into()))
+        let pay_by = pay_by.map(|asked| self.slow_deadline(now, actor, found, asked)).transpose()?;
+        Ok(Decision::Accepted(PaymentStarted { at: now, hold, ticket, payment, pay_by }.into()))
     }
 
     /// A payment ended without money: once none is under way, the seats may be
@@ -39,7 +45,10 @@ impl Opening {
         if !found.payments.contains(&payment) {
             return Ok(Decision::Repeated);
         }
-        Ok(Decision::Accepted(PaymentEnded { at: now, hold, ticket: found.ticket, payment }.into()))
+        let expires_at = self.deadline_without(now, found, payment);
+        Ok(Decision::Accepted(
+            PaymentEnded { at: now, hold, ticket: found.ticket, payment, expires_at }.into(),
+        ))
     }
 
     /// Whether the hold's seats and all that its person has booked are no more
@@ -57,14 +66,16 @@ impl Opening {
     pub(super) fn payment_started(&mut self, event: &PaymentStarted) -> Result<(), ApplyError> {
         let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
         hold.payments.push(event.payment);
-        hold.swapped = false;
+        (hold.swapped, hold.was_paying) = (false, true);
         self.seats_chosen(&event.ticket);
-        Ok(())
+        event
+            .pay_by
+            .map_or(Ok(()), |pay_by| self.slow_payment_started(event.at, event.hold, event.payment, pay_by))
     }
 
     pub(super) fn payment_ended(&mut self, event: &PaymentEnded) -> Result<(), ApplyError> {
         let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
         hold.payments.retain(|payment| *payment != event.payment);
-        Ok(())
+        self.slow_payment_ended(event.hold, event.payment, event.expires_at)
     }
 }

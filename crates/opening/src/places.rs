@@ -36,8 +36,8 @@ impl Opening {
         let id = || shown.showing.showing.clone();
         let alternative = || {
             let (hall, vacancy) = (Arc::clone(hall), Arc::clone(&shown.vacancy));
-            let (own, seats) = (own.to_vec(), seats.to_vec());
-            Alternative::Unsought(Search { hall, vacancy, own, rules, wheelchair, seats }.into())
+            let (own, seats, prices) = (own.to_vec(), seats.to_vec(), shown.showing.prices.clone());
+            Alternative::Unsought(Search { hall, vacancy, prices, own, rules, wheelchair, seats }.into())
         };
         if conflicts.iter().any(|conflict| conflict.why != SeatProblem::NotForYou) {
             return Err(Refusal::SeatsTaken { showing: id(), conflicts, alternative: alternative() });

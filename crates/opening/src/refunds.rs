@@ -1,7 +1,7 @@
 //! Money that must go back, and whether it has.
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Event, RefundPaid};
+use usher_events::event::RefundPaid;
 use usher_events::ids::{PaymentReference, RefundId, Ticket};
 use usher_events::time::Timestamp;
 
@@ -32,9 +32,9 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn owe(&mut self, cause: &Event, ticket: Ticket, payment_reference: &PaymentReference) {
+    pub(super) fn owe(&mut self, id: RefundId, ticket: Ticket, payment_reference: &PaymentReference) {
         let refund = Refund { ticket, payment_reference: payment_reference.clone(), paid_at: None };
-        self.refunds.extend(cause.refund().map(|id| (id, refund)));
+        self.refunds.insert(id, refund);
     }
 
     pub(super) fn refund_paid(&mut self, event: &RefundPaid) -> Result<(), ApplyError> {

@@ -66,6 +66,12 @@ pub enum Refusal {
     UnknownBooking,
     #[error("there is no such refund")]
     UnknownRefund,
+    #[error("there is no such check-in")]
+    UnknownCheckIn,
+    #[error("the booking has a new code and reference; this one is no longer valid")]
+    CodeReplaced,
+    #[error("the shop can release a hold only while it has a payment with `pay_by`")]
+    VisitorReleases { hold: HoldId },
     #[error("the booking was cancelled")]
     BookingCancelled,
     #[error("the booking was already checked in at `{}`", .first.door)]
@@ -157,6 +163,9 @@ impl Refusal {
             Self::UnknownHold => "unknown-hold",
             Self::UnknownBooking => "unknown-booking",
             Self::UnknownRefund => "unknown-refund",
+            Self::UnknownCheckIn => "unknown-check-in",
+            Self::CodeReplaced => "code-replaced",
+            Self::VisitorReleases { .. } => "visitor-releases",
             Self::BookingCancelled => "booking-cancelled",
             Self::AlreadyIn { .. } => "already-in",
             Self::OtherShowing { .. } => "other-showing",

@@ -8,6 +8,7 @@ use usher_events::plan::Showing;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
+use super::fares::check_prices;
 use super::schedule::check_showings;
 use super::{ApplyError, Decision, Opening, Refusal};
 
@@ -32,6 +33,7 @@ impl Opening {
         }
         let seats: usize = self.showings.iter().map(|shown| shown.states.len()).sum();
         check_showings("plan", self.showings.len(), seats - old.seats.len() + new.seats.len())?;
+        check_prices("prices", &showing, new)?;
         let fresh = self.is_unsold(at);
         if fresh {
             showing.released.clear();
@@ -61,6 +63,10 @@ impl Opening {
         }
         self.house_seats_released(&event.showing)?;
 
+        let leaving = self.holds.values_mut().filter(|hold| event.fresh && hold.showing as usize == at);
+        for hold in leaving.filter(|hold| !hold.seats.is_empty()) {
+            hold.former_places = old.places(hold.seats.iter().copied()).into();
+        }
         let holds = self.holds.values_mut().map(|hold| (hold.showing, &mut hold.seats));
         let bookings = self.bookings.values_mut().map(|booking| (booking.showing, &mut booking.seats));
         let sold_later = self.opening_seats.iter_mut().map(|((_, showing), seats)| (*showing, seats));

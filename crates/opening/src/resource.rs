@@ -6,8 +6,9 @@ use usher_events::ids::{
     AdmissionId, BookingId, ExtensionId, Hash, HoldId, OpeningId, PaymentReference, PlanName, RefundId,
     SeatId, ShowingId, Ticket,
 };
-use usher_events::plan::{Showing, Titles};
+use usher_events::plan::{Money, Showing, Titles};
 use usher_events::policy::Policy;
+use usher_events::prices::Prices;
 use usher_events::states::{BookingState, HoldState, OpeningState};
 use usher_events::time::{Timestamp, rfc3339};
 
@@ -27,12 +28,32 @@ pub struct ShownAs {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
     pub cancelled: bool,
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<Timestamp>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub region: Option<String>,
+    #[serde(skip_serializing_if = "Prices::is_empty")]
+    pub prices: Prices,
 }
 
 impl From<&Showing> for ShownAs {
     fn from(showing: &Showing) -> Self {
-        let Showing { showing, title, titles, starts_at, time_zone, cancelled, .. } = showing.clone();
-        Self { showing, title, titles, starts_at, time_zone, cancelled }
+        let Showing {
+            showing,
+            title,
+            titles,
+            starts_at,
+            time_zone,
+            cancelled,
+            ends_at,
+            venue,
+            region,
+            prices,
+            ..
+        } = showing.clone();
+        Self { showing, title, titles, starts_at, time_zone, cancelled, ends_at, venue, region, prices }
     }
 }
 
@@ -49,6 +70,8 @@ pub enum Resource {
         /// The same in other languages.
         #[serde(skip_serializing_if = "Titles::is_empty")]
         titles: Titles,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        poster: Option<String>,
         #[serde(with = "rfc3339")]
         opens_at: Timestamp,
         #[serde(with = "rfc3339::option")]
@@ -64,7 +87,7 @@ pub enum Resource {
     },
     Showing {
         #[serde(flatten)]
-        shown: ShownAs,
+        shown: Box<ShownAs>,
         plan: PlanName,
         seats: usize,
     },
@@ -98,6 +121,9 @@ pub enum Resource {
         extensions_left: Option<u32>,
         /// Whether a payment is under way, so that the seats stay these.
         paying: bool,
+        /// The deadline of a slow payment, until which the hold outlasts the visit.
+        #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+        pay_by: Option<Timestamp>,
         #[serde(skip_serializing_if = "Option::is_none")]
         extension: Option<ExtensionId>,
     },
@@ -135,10 +161,12 @@ pub enum Resource {
     },
     /// The payment became no booking.
     Refund {
+        refund: RefundId,
         booking: BookingId,
         hold: HoldId,
         payment_reference: PaymentReference,
         reason: RefundReason,
+        amount: Option<Money>,
     },
     /// A ticket's visitor, and in how many seconds they are to be heard of again.
     There {

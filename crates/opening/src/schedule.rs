@@ -1,38 +1,27 @@
 //! The opening itself: its schedule, rules, plans and states.
 
+mod checks;
+
 use std::collections::BTreeMap;
 
-use garde::Validate;
-use jiff::tz::TimeZone;
 use serde_json::Value;
 use usher_events::event::{
-    Beacon, MessageChanged, OpeningClosed, OpeningDrained, OpeningPaused, OpeningRescheduled, OpeningResumed,
+    MessageChanged, OpeningClosed, OpeningDrained, OpeningPaused, OpeningRescheduled, OpeningResumed,
     OpeningScheduled, PlanAdded, PolicyChanged, ShowingAdded,
 };
 use usher_events::ids::{CommandId, PlanName};
 use usher_events::plan::{Plan, Showing, Titles};
 use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
-use usher_events::text;
 use usher_events::time::Timestamp;
 
-use super::quicknet;
-
+use self::checks::{
+    check_beacon, check_plan, check_plans, check_policy, check_poster, check_times, check_titles,
+};
+pub(super) use self::checks::{check_showing, check_showings, check_text, check_time};
+use super::fares::check_prices;
+use super::seats::Hall;
 use super::{ApplyError, Decision, DrawFacts, Opening, Refusal, Request, Resource, Schedule};
-
-/// The most showings of one opening.
-const MAX_SHOWINGS: usize = 500;
-/// The most plans of one opening: each of its showings may have a hall of its own.
-const MAX_PLANS: usize = MAX_SHOWINGS;
-/// The most seats of all plans of one opening: 150 houses with eight halls each.
-const MAX_SEATS_OF_PLANS: usize = 500_000;
-/// The most seats of all its showings, each with those of its plan: a season
-/// of a hundred games in the largest stadium. Each takes some ten bytes.
-const MAX_SEATS_OF_SHOWINGS: usize = 10_000_000;
-/// The most languages that a title is in.
-const MAX_LANGUAGES: usize = 20;
-/// The longest title or message, in characters.
-const MAX_TEXT: usize = 2_000;
 
 impl Opening {
     /// Lets the opening be; its id is never reused.
@@ -44,6 +33,7 @@ impl Opening {
         let now = request.now;
         check_text("title", &asked.title)?;
         check_titles("titles", &asked.titles)?;
+        check_poster(asked.poster.as_ref())?;
         check_times(now, asked.opens_at, asked.drains_at, asked.closes_at)?;
         check_policy(&asked.policy)?;
         if let Some(beacon) = &asked.beacon {
@@ -58,15 +48,18 @@ impl Opening {
         }
         let shown = asked.showings.iter().filter_map(|showing| seats.get(&showing.plan));
         check_showings("showings", asked.showings.len(), shown.sum())?;
+        let mut halls = BTreeMap::new();
         for (i, showing) in asked.showings.iter().enumerate() {
-            check_text(&format!("showings[{i}].title"), &showing.title)?;
-            check_titles(&format!("showings[{i}].titles"), &showing.titles)?;
-            check_time_zone(&format!("showings[{i}].time_zone"), showing)?;
-            if !asked.plans.contains_key(&showing.plan) {
+            check_showing(&format!("showings[{i}]."), showing)?;
+            let Some((name, plan)) = asked.plans.get_key_value(&showing.plan) else {
                 return Err(Refusal::invalid(
                     format!("showings[{i}].plan"),
                     format!("no plan `{}`", showing.plan),
                 ));
+            };
+            if !showing.prices.is_empty() {
+                let hall = halls.entry(name).or_insert_with(|| Hall::new(plan));
+                check_prices(&format!("showings[{i}].prices"), showing, hall)?;
             }
             if asked.showings[..i].iter().any(|earlier| earlier.showing == showing.showing) {
                 let problem = format!("duplicate showing `{}`", showing.showing);
@@ -78,6 +71,7 @@ impl Opening {
                 at: now,
                 title: asked.title.clone(),
                 titles: asked.titles.clone(),
+                poster: asked.poster.clone(),
                 opens_at: asked.opens_at,
                 drains_at: asked.drains_at,
                 closes_at: asked.closes_at,
@@ -95,7 +89,7 @@ impl Opening {
     pub(super) fn reschedule(
         &self,
         now: Timestamp,
-        (title, titles): (Option<&String>, Option<&Titles>),
+        (title, titles, poster): (Option<&String>, Option<&Titles>, Option<&Option<String>>),
         opens_at: Option<Timestamp>,
         drains_at: Option<Option<Timestamp>>,
         closes_at: Option<Timestamp>,
@@ -107,6 +101,7 @@ impl Opening {
         if let Some(titles) = titles {
             check_titles("titles", titles)?;
         }
+        check_poster(poster.and_then(Option::as_ref))?;
         if opens_at.is_some_and(|asked| asked != self.opens_at) && self.state != OpeningState::Scheduled {
             return Err(Refusal::LobbyClosed);
         }
@@ -114,12 +109,14 @@ impl Opening {
             at: now,
             title: title.unwrap_or(&self.title).clone(),
             titles: titles.unwrap_or(&self.titles).clone(),
+            poster: poster.unwrap_or(&self.poster).clone(),
             opens_at: opens_at.unwrap_or(self.opens_at),
             drains_at: drains_at.unwrap_or(self.drains_at),
             closes_at: closes_at.unwrap_or(self.closes_at),
         };
         let times = (event.opens_at, event.drains_at, event.closes_at);
-        let is_called_so = event.title == self.title && event.titles == self.titles;
+        let is_called_so =
+            event.title == self.title && event.titles == self.titles && event.poster == self.poster;
         if is_called_so && times == (self.opens_at, self.drains_at, self.closes_at) {
             return Ok(Decision::Already);
         }
@@ -153,15 +150,14 @@ impl Opening {
         if known.is_some_and(|at| !self.showings[at].showing.cancelled || !self.is_unsold(at)) {
             return Err(Refusal::IdReused);
         }
-        check_text("title", &showing.title)?;
-        check_titles("titles", &showing.titles)?;
-        check_time_zone("time_zone", showing)?;
+        check_showing("", showing)?;
         if let Some(at) = known {
             return self.change_hall(now, at, showing.clone());
         }
         let hall = self.halls.get(&showing.plan).ok_or(Refusal::UnknownPlan)?;
         let seats: usize = self.showings.iter().map(|shown| shown.states.len()).sum();
         check_showings("showing", self.showings.len() + 1, seats + hall.seats.len())?;
+        check_prices("prices", showing, hall)?;
         Ok(Decision::Accepted(ShowingAdded { at: now, showing: showing.clone() }.into()))
     }
 
@@ -248,6 +244,7 @@ impl Opening {
             state: self.state,
             title: self.title.clone(),
             titles: self.titles.clone(),
+            poster: self.poster.clone(),
             opens_at: self.opens_at,
             drains_at: self.drains_at,
             closes_at: Some(self.closes_at),
@@ -266,6 +263,7 @@ impl Opening {
         self.scheduled_by = Some(command_id);
         self.title.clone_from(&event.title);
         self.titles.clone_from(&event.titles);
+        self.poster.clone_from(&event.poster);
         self.opens_at = event.opens_at;
         self.drains_at = event.drains_at;
         self.closes_at = event.closes_at;
@@ -288,128 +286,9 @@ impl Opening {
     pub(super) fn rescheduled(&mut self, event: &OpeningRescheduled) {
         self.title.clone_from(&event.title);
         self.titles.clone_from(&event.titles);
+        self.poster.clone_from(&event.poster);
         self.opens_at = event.opens_at;
         self.drains_at = event.drains_at;
         self.closes_at = event.closes_at;
-    }
-}
-
-pub(super) fn check_text(field: &str, text: &str) -> Result<(), Refusal> {
-    if text.trim().is_empty() {
-        return Err(Refusal::invalid(field, "expected a string"));
-    }
-    if text.chars().count() > MAX_TEXT {
-        return Err(Refusal::invalid(field, format!("longer than {MAX_TEXT} characters")));
-    }
-    text::fault(text).map_or(Ok(()), |fault| Err(Refusal::invalid(field, fault)))
-}
-
-/// Each is named by its language, as browsers name them: `ko`, `zh-Hant`.
-pub(super) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> {
-    check_most(field, titles.len(), "languages", MAX_LANGUAGES)?;
-    for (tag, title) in titles {
-        let mut parts = tag.split('-');
-        let language = parts.next().unwrap_or_default();
-        let is_part =
-            |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric());
-        let is_tag = matches!(language.len(), 2 | 3) && language.bytes().all(|b| b.is_ascii_lowercase());
-        if !is_tag || tag.len() > 35 || !parts.all(is_part) {
-            let problem = format!("`{tag}` is not a language tag like `ko` or `zh-Hant`");
-            return Err(Refusal::invalid(field, problem));
-        }
-        check_text(&format!("{field}.{tag}"), title)?;
-    }
-    Ok(())
-}
-
-/// Browsers and calendars know the names of the time zone database alone.
-pub(super) fn check_time_zone(field: &str, showing: &Showing) -> Result<(), Refusal> {
-    let Some(name) = &showing.time_zone else { return Ok(()) };
-    let known = TimeZone::get(name).is_ok_and(|zone| zone.iana_name().is_some());
-    let unknown = || Refusal::invalid(field, format!("`{name}` is not a time zone like `Asia/Seoul`"));
-    if known { Ok(()) } else { Err(unknown()) }
-}
-
-fn check_times(
-    now: Timestamp,
-    opens_at: Timestamp,
-    drains_at: Option<Timestamp>,
-    closes_at: Timestamp,
-) -> Result<(), Refusal> {
-    if closes_at <= opens_at {
-        return Err(Refusal::invalid("closes_at", "must be after `opens_at`"));
-    }
-    if closes_at <= now {
-        return Err(Refusal::invalid("closes_at", "this time has passed"));
-    }
-    if drains_at.is_some_and(|drains_at| drains_at <= opens_at || drains_at > closes_at) {
-        return Err(Refusal::invalid("drains_at", "must be after `opens_at` and not after `closes_at`"));
-    }
-    Ok(())
-}
-
-/// Only what can be verified is taken, and only what nobody knows before the
-/// lobby is closed.
-fn check_beacon(beacon: &Beacon, opens_at: Timestamp, closes_at: Timestamp) -> Result<(), Refusal> {
-    if beacon.source != quicknet::SOURCE {
-        return Err(Refusal::invalid("beacon.source", format!("expected `{}`", quicknet::SOURCE)));
-    }
-    let Some(round_at) = quicknet::time_of(beacon.round) else {
-        return Err(Refusal::invalid("beacon.round", "this round will never be published"));
-    };
-    if beacon.round_at != round_at {
-        return Err(Refusal::invalid("beacon.round_at", format!("this round is published at {round_at}")));
-    }
-    if round_at <= opens_at {
-        return Err(Refusal::invalid("beacon.round_at", "the round must be published after `opens_at`"));
-    }
-    if round_at >= closes_at {
-        return Err(Refusal::invalid("beacon.round_at", "the round must be published before `closes_at`"));
-    }
-    Ok(())
-}
-
-/// What an opening costs in memory, in its writer and in the views, follows
-/// from the seats of its plans and of its showings. Each start needs it again,
-/// so it is bounded where it is asked for; folding takes what there is.
-fn check_plans(field: &str, plans: usize, seats: usize) -> Result<(), Refusal> {
-    check_most(field, plans, "plans", MAX_PLANS)?;
-    check_most(field, seats, "seats in all its plans", MAX_SEATS_OF_PLANS)
-}
-
-/// The same of its showings.
-pub(super) fn check_showings(field: &str, showings: usize, seats: usize) -> Result<(), Refusal> {
-    check_most(field, showings, "showings", MAX_SHOWINGS)?;
-    check_most(field, seats, "seats in all its showings", MAX_SEATS_OF_SHOWINGS)
-}
-
-fn check_most(field: &str, asked: usize, what: &str, most: usize) -> Result<(), Refusal> {
-    let problem = || {
-        format!(
-            "the opening would have {asked} {what}, but the limit is {most}; put the rest into another \
-             opening"
-        )
-    };
-    if asked > most { Err(Refusal::invalid(field, problem())) } else { Ok(()) }
-}
-
-/// `seating` and `details` are where the request has the two parts of a plan.
-fn check_plan(plan: &Plan, seating: &str, details: &str) -> Result<(), Refusal> {
-    plan.check().map_err(|error| {
-        let field = match error.path.strip_prefix("details") {
-            Some(rest) => format!("{details}{rest}"),
-            None if error.path == "." => seating.trim_end_matches('.').to_owned(),
-            None => format!("{seating}{}", error.path),
-        };
-        Refusal::invalid(field, error.problem)
-    })
-}
-
-fn check_policy(policy: &Policy) -> Result<(), Refusal> {
-    let report = policy.validate();
-    let first = report.as_ref().err().and_then(|report| report.iter().next());
-    match first {
-        Some((path, error)) => Err(Refusal::invalid(format!("policy.{path}"), error.to_string())),
-        None => Ok(()),
     }
 }

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize, Serializer};
 use usher_events::event::SeatsUnblocked;
 use usher_events::ids::{Hash, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Names, OpensAt, Plan, SeatLabel, Showing};
+use usher_events::prices::{Fares, Prices};
 use usher_events::states::OpeningState;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
@@ -28,6 +29,7 @@ pub struct Hall {
     /// Those that are not sold before a time.
     opens: Vec<(Timestamp, u32)>,
     names: Names,
+    pub(super) prices: Prices,
     pub(super) floor: Floor,
     /// What is free of a new showing.
     pub(super) vacancy: Arc<Vacancy>,
@@ -45,10 +47,11 @@ impl Hall {
         let opens = opens.filter_map(|(seat, OpensAt(at))| Some((*at, find(seat)?))).collect();
         let (names, floor) = (Names::of(plan), Floor::new(plan));
         let vacancy = Arc::new(Vacancy::new(&floor, &blocked));
+        let prices = plan.details.prices();
         // A plan came as JSON, so that it can be written as such.
         let text = serde_json::to_vec(plan).unwrap_or_default();
         let plan = Hash(blake3::hash(&text).into());
-        Self { plan, seats, index, blocked, opens, names, floor, vacancy }
+        Self { plan, seats, index, blocked, opens, names, prices, floor, vacancy }
     }
 
     /// A showing here, before anything happens.
@@ -72,7 +75,12 @@ impl Hall {
         seats.iter().map(|seat| self.seat(*seat)).collect()
     }
 
-    /// What people call some of its seats.
+    /// What people call some of its seats, with the standard prices that a showing has now.
+    pub(super) fn offered(&self, seats: impl IntoIterator<Item = u32>, prices: &Prices) -> Vec<SeatLabel> {
+        self.places(seats).into_iter().map(|place| prices.offered(&self.prices, place)).collect()
+    }
+
+    /// What people call some of its seats, with the plan's prices.
     pub(super) fn places(&self, seats: impl IntoIterator<Item = u32>) -> Vec<SeatLabel> {
         seats.into_iter().filter_map(|seat| self.names.place(seat as usize, self.seat(seat))).collect()
     }
@@ -84,12 +92,14 @@ impl Hall {
 pub struct NamedSeats {
     pub(super) hall: Option<Arc<Hall>>,
     pub(super) seats: Vec<u32>,
+    pub(super) fares: Fares,
 }
 
 impl NamedSeats {
     /// Each of them.
     pub fn places(&self) -> Vec<SeatLabel> {
-        self.hall.as_ref().map(|hall| hall.places(self.seats.iter().copied())).unwrap_or_default()
+        let places = self.hall.as_ref().map(|hall| hall.places(self.seats.iter().copied()));
+        self.fares.priced(places.unwrap_or_default())
     }
 }
 

@@ -1,15 +1,19 @@
 //! Payments of holds: each ends in a booking or in a refund that is due.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
-use usher_events::event::{BookingCancelled, BookingConfirmed, RefundDue, RefundReason, TicketState};
-use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, SeatId, Ticket};
+use usher_events::event::{BookingConfirmed, RefundDue, RefundReason, TicketState};
+use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, RefundId, SeatId, Ticket};
+use usher_events::plan::{Money, SeatLabel};
 use usher_events::policy::Payment;
+use usher_events::prices::{Fare, Fares};
 use usher_events::reference::BookingReference;
 use usher_events::states::SeatState;
 use usher_events::states::{BookingState, HoldState};
 use usher_events::time::Timestamp;
 
-use super::holds::Hold;
+use super::holds::{Hold, MAX_SEATS_OF_HOLD, check_size};
 use super::{ApplyError, CheckIn, Decision, Opening, Refusal, Resource};
 
 /// One booking, also after it was cancelled.
@@ -26,6 +30,10 @@ pub(super) struct Booking {
     pub(super) reference: Option<String>,
     pub(super) late: bool,
     pub(super) check_ins: Vec<CheckIn>,
+    /// Of the seats that are still booked.
+    pub(super) fares: Fares,
+    /// False if its visitor confirmed it.
+    pub(super) is_paid: bool,
 }
 
 impl Booking {
@@ -38,7 +46,58 @@ impl Booking {
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Settlement {
     booking: BookingId,
-    refund: Option<RefundReason>,
+    refund: Option<(RefundReason, Option<Money>)>,
+}
+
+/// A payment, as the shop reports it.
+pub(super) struct Paid<'a> {
+    pub(super) reference: &'a PaymentReference,
+    pub(super) seats: Option<&'a [SeatId]>,
+    pub(super) amounts: &'a BTreeMap<SeatId, Money>,
+}
+
+impl Paid<'_> {
+    /// The seats that it names, in either way.
+    fn named(&self) -> Result<Option<Vec<SeatId>>, Refusal> {
+        let priced: Vec<SeatId> = self.amounts.keys().cloned().collect();
+        let Some(seats) = self.seats else {
+            if priced.is_empty() {
+                return Ok(None);
+            }
+            return check_size("paid", priced.len(), MAX_SEATS_OF_HOLD).map(|()| Some(priced));
+        };
+        check_size("seats", seats.len(), MAX_SEATS_OF_HOLD)?;
+        if !priced.is_empty() && !are_same(seats, &priced) {
+            return Err(Refusal::invalid("paid", "expected one amount for each of `seats`"));
+        }
+        Ok(Some(seats.to_vec()))
+    }
+
+    /// The fares of a hold's `places`, with the amounts that it states.
+    fn fares(&self, hold: &Hold, places: &[SeatLabel]) -> Result<Fares, Refusal> {
+        let listed = places.iter().find_map(|place| hold.fares.of(place).price);
+        let currency = listed.as_ref().or(self.amounts.values().next()).map(|price| price.currency.as_str());
+        let mut fares = hold.fares.clone();
+        for (seat, amount) in self.amounts {
+            // A stored opening may have a currency that is no longer accepted.
+            let is_as_listed = listed.as_ref().is_some_and(|listed| listed.currency == amount.currency);
+            if let Some(fault) =
+                amount.fault(currency).filter(|fault| !is_as_listed || fault.path != "currency")
+            {
+                return Err(Refusal::invalid(format!("paid.{seat}.{}", fault.path), fault.problem));
+            }
+            fares.0.entry(seat.clone()).or_default().price = Some(amount.clone());
+        }
+        Ok(fares)
+    }
+}
+
+/// Whether two lists have the same seats, in whatever order.
+fn are_same(one: &[SeatId], other: &[SeatId]) -> bool {
+    let (mut one, mut other) = (one.to_vec(), other.to_vec());
+    one.sort_unstable();
+    other.sort_unstable();
+    one == other
 }
 
 impl Opening {
@@ -50,12 +109,10 @@ impl Opening {
         actor: &Actor,
         booking: BookingId,
         hold: HoldId,
-        payment_reference: &PaymentReference,
-        seats: Option<&[SeatId]>,
+        payment: &Paid<'_>,
     ) -> Result<Decision, Refusal> {
-        if seats.is_some_and(<[_]>::is_empty) {
-            return Err(Refusal::invalid("seats", "expected at least one seat"));
-        }
+        let (payment_reference, named) = (payment.reference, payment.named()?);
+        let seats = named.as_deref();
         let found = self.may_know(actor, hold)?;
         if self.settlements.contains_key(&(hold, payment_reference.clone())) {
             return Ok(Decision::Repeated);
@@ -74,15 +131,28 @@ impl Opening {
                 "this opening requires the list of seats that were paid for",
             ));
         }
+        let by_visitor = matches!(actor, Actor::Visitor(_));
+        let fares = match payment.amounts.is_empty() {
+            true => found.fares.clone(),
+            false if by_visitor => {
+                return Err(Refusal::invalid("paid", "only the shop or staff can state amounts"));
+            }
+            false => payment.fares(found, &self.plan_places(found))?,
+        };
         let settled = self.settle(now, found, seats);
-        if let Actor::Visitor(_) = actor {
+        if by_visitor {
             self.check_unpaid(hold, found, settled)?;
         }
         let late = match settled {
             Ok(late) => late,
             Err(reason) => {
+                let (seats, fares) = self.paid_for(found, named, fares, !payment.amounts.is_empty());
                 let (ticket, payment_reference) = (found.ticket, payment_reference.clone());
-                let refund = RefundDue { at: now, booking, hold, ticket, payment_reference, reason };
+                let refund =
+                    RefundDue { at: now, booking, hold, ticket, payment_reference, reason, seats, fares };
+                if self.amount_of(&refund).is_some_and(|amount| amount.amount == 0) {
+                    self.check_unpaid(hold, found, settled)?;
+                }
                 return Ok(Decision::Accepted(refund.into()));
             }
         };
@@ -101,9 +171,38 @@ impl Opening {
                 late,
                 visit_ended: inside && !goes_on,
                 reference: Some(self.next_reference().to_string()),
+                fares,
             }
             .into(),
         ))
+    }
+
+    /// What a payment that booked nothing was for. Where that is uncertain the amount is unknown, because a guess
+    /// could be more than was paid. The seats are left out where the hold says them for good.
+    fn paid_for(
+        &self,
+        hold: &Hold,
+        named: Option<Vec<SeatId>>,
+        fares: Fares,
+        has_amounts: bool,
+    ) -> (Option<Vec<SeatId>>, Fares) {
+        let held: Vec<SeatId> = self.plan_places(hold).into_iter().map(|place| place.seat).collect();
+        let are_held = named.as_ref().is_none_or(|named| are_same(named, &held));
+        let is_certain = has_amounts || are_held && !(hold.was_paying && hold.swapped && named.is_none());
+        let seats = named.filter(|_| !are_held).unwrap_or(held);
+        let unknown = || Fares(seats.iter().map(|seat| (seat.clone(), Fare::default())).collect());
+        let fares = if is_certain { fares.only(&seats) } else { unknown() };
+        ((!are_held || hold.state == HoldState::Live).then_some(seats), fares)
+    }
+
+    fn amount_of(&self, refund: &RefundDue) -> Option<Money> {
+        let hold = self.holds.get(&refund.hold)?;
+        let held = || self.plan_places(hold).into_iter().map(|place| place.seat).collect::<Vec<_>>();
+        match &refund.seats {
+            Some(seats) => self.total(hold, seats, &refund.fares),
+            None if refund.reason == RefundReason::OtherSeats => None,
+            None => self.total(hold, &held(), &refund.fares),
+        }
     }
 
     /// Whether the visit goes on when `hold` is booked, so that its visitor may book
@@ -154,7 +253,9 @@ impl Opening {
             HoldState::Released => Err(RefundReason::HoldReleased),
             // A hold without seats had them in a hall that the showing has left.
             _ if self.is_called_off(hold.showing) || hold.seats.is_empty() => Err(RefundReason::TooLate),
-            _ if paid.is_some_and(|paid| !self.has_exactly(hold, paid)) => Err(RefundReason::OtherSeats),
+            _ if paid.is_some_and(|paid| !are_same(paid, &self.seat_ids(hold))) => {
+                Err(RefundReason::OtherSeats)
+            }
             HoldState::Live if !self.has_room(hold) => Err(RefundReason::TooManySeats),
             HoldState::Live => Ok(false),
             HoldState::Expired if now > hold.expires_at.plus_s(self.policy.late_payment_grace_s) => {
@@ -168,18 +269,9 @@ impl Opening {
         }
     }
 
-    /// Whether `seats` are those of the hold, in whatever order.
-    fn has_exactly(&self, hold: &Hold, seats: &[SeatId]) -> bool {
-        let (mut seats, mut held) = (seats.to_vec(), self.seat_ids(hold));
-        seats.sort_unstable();
-        held.sort_unstable();
-        seats == held
-    }
-
-    /// The reference of the booking that comes next: bookings are never
-    /// forgotten, so none is given twice.
-    fn next_reference(&self) -> BookingReference {
-        BookingReference::nth(&self.draw.seed_commitment, self.bookings.len() as u64)
+    /// The next reference. They are never forgotten, so none is given twice.
+    pub(super) fn next_reference(&self) -> BookingReference {
+        BookingReference::nth(&self.draw.seed_commitment, self.references.len() as u64)
     }
 
     /// The booking, unless it is another person's: that it exists is nobody else's to
@@ -195,8 +287,10 @@ impl Opening {
     }
 
     /// The booking with this reference, or with this id where it has none.
-    pub(super) fn booking_called(&self, reference: &str) -> Option<BookingId> {
-        self.references.get(reference).copied()
+    pub(super) fn booking_called(&self, reference: &str) -> Result<BookingId, Refusal> {
+        let id = *self.references.get(reference).ok_or(Refusal::UnknownBooking)?;
+        let current = self.bookings.get(&id).and_then(|booking| booking.reference.as_deref());
+        if current.is_some_and(|current| current != reference) { Err(Refusal::CodeReplaced) } else { Ok(id) }
     }
 
     /// A booking that is not cancelled, nor about to be with its showing.
@@ -209,57 +303,17 @@ impl Opening {
         }
     }
 
-    /// Gives a booking's seats back, or the one that is named. Visitors may where the
-    /// policy lets them, until some time before the showing.
-    pub(super) fn cancel(
-        &self,
-        now: Timestamp,
-        actor: &Actor,
-        booking: BookingId,
-        seat: Option<&SeatId>,
-    ) -> Result<Decision, Refusal> {
-        let found = self.known_booking(actor, booking)?;
-        let showing = self.showings[found.showing as usize].showing.showing.clone();
-        let hall = self.hall_of(found.showing as usize);
-        let booked = hall.map(|hall| hall.ids(&found.seats)).unwrap_or_default();
-        if let Some(seat) = seat.filter(|seat| !booked.contains(seat)) {
-            let was_booked = found.given_up.contains(seat);
-            let unknown = || Refusal::UnknownSeats { showing, seats: vec![seat.clone()] };
-            return if was_booked { Ok(Decision::Repeated) } else { Err(unknown()) };
-        }
-        if booked.is_empty() {
-            return Ok(Decision::Repeated);
-        }
-        let starts_at = self.showings[found.showing as usize].showing.starts_at;
-        let until = self.policy.cancel_until(starts_at);
-        if matches!(actor, Actor::Visitor(_)) && until.is_none_or(|until| now >= until) {
-            return Err(Refusal::MerchantCancels { until });
-        }
-        let (freed, remaining) =
-            booked.into_iter().partition(|booked| seat.is_none_or(|seat| seat == booked));
-        Ok(Decision::Accepted(
-            BookingCancelled {
-                at: now,
-                booking,
-                ticket: found.ticket,
-                payment_reference: found.payment_reference.clone(),
-                showing,
-                freed,
-                remaining,
-            }
-            .into(),
-        ))
-    }
-
     /// How the payment of `hold` ended, under whichever booking id.
     pub(super) fn settlement_resource(&self, hold: HoldId, payment_reference: &PaymentReference) -> Resource {
         let Some(settlement) = self.settlements.get(&(hold, payment_reference.clone())) else {
             return Resource::Nothing {};
         };
         let booking = settlement.booking;
-        match settlement.refund {
-            Some(reason) => {
-                Resource::Refund { booking, hold, payment_reference: payment_reference.clone(), reason }
+        match settlement.refund.clone() {
+            Some((reason, amount)) => {
+                let (refund, payment_reference) =
+                    (RefundId { booking, seats_left: 0 }, payment_reference.clone());
+                Resource::Refund { refund, booking, hold, payment_reference, reason, amount }
             }
             None => self.booking_resource(booking),
         }
@@ -274,7 +328,7 @@ impl Opening {
             hold: found.hold,
             showing: self.showings[found.showing as usize].showing.showing.clone(),
             seats: hall.map(|hall| hall.ids(&found.seats)).unwrap_or_default(),
-            places: self.places_of(found.showing, &found.seats),
+            places: self.places_of(found.showing, &found.seats, &found.fares),
             payment_reference: found.payment_reference.clone(),
             reference: found.reference.clone(),
             late: found.late,
@@ -284,7 +338,11 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn booking_confirmed(&mut self, event: &BookingConfirmed) -> Result<(), ApplyError> {
+    pub(super) fn booking_confirmed(
+        &mut self,
+        event: &BookingConfirmed,
+        by_visitor: bool,
+    ) -> Result<(), ApplyError> {
         let (showing, seats) = self.end_hold(event.hold, HoldState::Booked)?;
         self.set_seats(showing, &seats, SeatState::Booked);
         let visitor = self.visitors.entry(self.first_ticket(&event.ticket)).or_default();
@@ -299,6 +357,8 @@ impl Opening {
             late: event.late,
             given_up: Vec::new(),
             check_ins: Vec::new(),
+            fares: event.fares.clone(),
+            is_paid: !by_visitor,
         };
         self.bookings.insert(event.booking, booking);
         self.references
@@ -311,25 +371,10 @@ impl Opening {
         Ok(())
     }
 
-    pub(super) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
-        let (showing, freed) = self.find_seats(&event.showing, &event.freed)?;
-        self.set_seats(showing, &freed, SeatState::Free);
-        let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
-        booking.seats.retain(|seat| !freed.contains(seat));
-        booking.given_up.extend_from_slice(&event.freed);
-        if booking.seats.is_empty() {
-            self.called_off.remove(&event.booking);
-        }
-        let person = self.first_ticket(&event.ticket);
-        if let Some(visitor) = self.visitors.get_mut(&person) {
-            visitor.booked_seats =
-                visitor.booked_seats.saturating_sub(u32::try_from(freed.len()).unwrap_or(0));
-        }
-        Ok(())
-    }
-
     pub(super) fn refund_due(&mut self, event: &RefundDue) {
-        let settlement = Settlement { booking: event.booking, refund: Some(event.reason) };
+        let settlement =
+            Settlement { booking: event.booking, refund: Some((event.reason, self.amount_of(event))) };
+        self.owe(RefundId { booking: event.booking, seats_left: 0 }, event.ticket, &event.payment_reference);
         self.settlements.insert((event.hold, event.payment_reference.clone()), settlement);
     }
 }

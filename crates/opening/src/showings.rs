@@ -7,11 +7,13 @@ use serde::Serialize;
 use usher_events::event::{HouseSeatsReleased, SeatsBlocked, SeatsUnblocked, ShowingChanged};
 use usher_events::ids::{Actor, BookingId, HoldId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Showing, Titles};
+use usher_events::prices::Prices;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
+use super::fares::check_prices;
 use super::holds::check_size;
-use super::schedule::{check_text, check_time_zone, check_titles};
+use super::schedule::{check_showing, check_text};
 use super::seats::ShowingSeats;
 use super::{Alternative, ApplyError, Decision, MAX_MEMBERS, Opening, Refusal, SeatConflict, SeatProblem};
 
@@ -31,6 +33,18 @@ pub struct ShowingPatch {
     /// Its hall's plan.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plan: Option<PlanName>,
+    /// When it ends; `Some(None)` removes it. Otherwise it moves with the start.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<Option<Timestamp>>,
+    /// The cinema or theatre; `Some(None)` removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue: Option<Option<String>>,
+    /// The venue's region; `Some(None)` removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub region: Option<Option<String>>,
+    /// Replaces the prices that override the plan's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub prices: Option<Prices>,
 }
 
 impl Opening {
@@ -48,21 +62,26 @@ impl Opening {
         patch: &ShowingPatch,
     ) -> Result<Decision, Refusal> {
         let before = &self.shown(showing)?.showing;
-        let mut after = before.clone();
-        if let Some(title) = &patch.title {
-            check_text("title", title)?;
-            after.title.clone_from(title);
+        let patch = patch.clone();
+        let starts_at = patch.starts_at.unwrap_or(before.starts_at);
+        let moved = |end: Timestamp| Timestamp(end.0.saturating_add(starts_at.ms_since(before.starts_at)));
+        let was = before.clone();
+        let after = Showing {
+            title: patch.title.unwrap_or(was.title),
+            titles: patch.titles.unwrap_or(was.titles),
+            starts_at,
+            ends_at: patch.ends_at.unwrap_or(was.ends_at.map(moved)),
+            time_zone: patch.time_zone.unwrap_or(was.time_zone),
+            venue: patch.venue.unwrap_or(was.venue),
+            region: patch.region.unwrap_or(was.region),
+            cancelled: patch.cancelled.unwrap_or(was.cancelled),
+            prices: patch.prices.unwrap_or(was.prices),
+            ..was
+        };
+        // What an earlier release accepted must not keep the showing from being cancelled.
+        if after != (Showing { cancelled: after.cancelled, ..before.clone() }) {
+            check_showing("", &after)?;
         }
-        if let Some(titles) = &patch.titles {
-            check_titles("titles", titles)?;
-            after.titles.clone_from(titles);
-        }
-        if let Some(time_zone) = &patch.time_zone {
-            after.time_zone.clone_from(time_zone);
-            check_time_zone("time_zone", &after)?;
-        }
-        after.starts_at = patch.starts_at.unwrap_or(before.starts_at);
-        after.cancelled = patch.cancelled.unwrap_or(before.cancelled);
         if let Some(plan) = patch.plan.as_ref().filter(|plan| **plan != before.plan)
             && let Some(at) = self.find_showing(showing)
         {
@@ -71,6 +90,7 @@ impl Opening {
         if after == *before {
             return Ok(Decision::Already);
         }
+        check_prices("prices", &after, self.halls.get(&after.plan).ok_or(Refusal::UnknownPlan)?)?;
         Ok(Decision::Accepted(ShowingChanged { at: now, showing: after }.into()))
     }
 

@@ -190,7 +190,7 @@ impl Opening {
             | Command::UnblockSeats { showing, .. } => {
                 let found = self.find_showing(showing).and_then(|at| self.showings.get(at));
                 found.map_or(Resource::Nothing {}, |found| Resource::Showing {
-                    shown: (&found.showing).into(),
+                    shown: Box::new((&found.showing).into()),
                     plan: found.showing.plan.clone(),
                     seats: found.states.len(),
                 })
@@ -239,12 +239,13 @@ impl Opening {
             }
             Command::Cancel { booking, .. }
             | Command::Move { booking, .. }
+            | Command::ReplaceCode { booking }
             | Command::AskBooking { booking } => self.booking_resource(*booking),
             Command::AskCalled { reference } => {
                 self.booking_called(reference).map_or(Resource::Nothing {}, |id| self.booking_resource(id))
             }
-            Command::CheckIn { arrival, .. } => {
-                self.guests_resource(&arrival.reference).unwrap_or(Resource::Nothing {})
+            Command::CheckIn { check_in, .. } | Command::UndoCheckIn { check_in } => {
+                self.guests_resource(*check_in).unwrap_or(Resource::Nothing {})
             }
             Command::PayBack { refund } => self.refund_resource(*refund).unwrap_or(Resource::Nothing {}),
             _ => self.opening_resource(),

@@ -4,7 +4,9 @@ use std::collections::HashSet;
 use std::fmt::Arguments;
 use std::io;
 
-use super::{MAX_SEATS, Money, Plan, Seat, SeatDetails, Seating};
+use super::{MAX_SEATS, Plan, Seat, SeatDetails, Seating};
+use crate::ids::SeatId;
+use crate::prices::Prices;
 use crate::text;
 
 /// The most bytes of a plan as JSON: so many, and so many more for each seat.
@@ -24,8 +26,13 @@ pub struct PlanError {
 }
 
 impl PlanError {
-    pub(super) fn new(path: impl Into<String>, problem: impl Into<String>) -> Self {
+    pub(crate) fn new(path: impl Into<String>, problem: impl Into<String>) -> Self {
         Self { path: path.into(), problem: problem.into() }
+    }
+
+    /// The same fault, inside the field at `path`.
+    pub fn within(self, path: &str) -> Self {
+        Self { path: format!("{path}.{}", self.path), ..self }
     }
 }
 
@@ -141,8 +148,7 @@ impl SeatDetails {
     fn faults(&self, seats: &HashSet<&str>, categories: &HashSet<&str>) -> Vec<PlanError> {
         let named = (self.kinds.keys().map(|seat| ("kinds", seat)))
             .chain(self.blocked.keys().map(|seat| ("blocked", seat)))
-            .chain(self.opens_at.keys().map(|seat| ("opens_at", seat)))
-            .chain(self.seat_prices.keys().map(|seat| ("seat_prices", seat)));
+            .chain(self.opens_at.keys().map(|seat| ("opens_at", seat)));
         let stray = named.filter(|(_, seat)| !seats.contains(seat.as_str()));
         let mut faults: Vec<PlanError> = stray
             .map(|(field, seat)| PlanError::new(format!("details.{field}"), format!("no seat `{seat}`")))
@@ -155,19 +161,12 @@ impl SeatDetails {
             let problem = text::fault(reason)?;
             Some(PlanError::new(format!("details.blocked.{seat}"), problem))
         }));
-        let stray = self.category_prices.keys().filter(|category| !categories.contains(category.as_str()));
-        faults.extend(
-            stray.map(|category| {
-                PlanError::new("details.category_prices", format!("no category `{category}`"))
-            }),
-        );
-        let of_categories =
-            self.category_prices.iter().map(|(name, price)| ("category_prices", name.as_str(), price));
-        let of_seats = self.seat_prices.iter().map(|(seat, price)| ("seat_prices", seat.as_str(), price));
-        faults.extend(of_categories.chain(of_seats).filter_map(|(field, name, price)| {
-            let problem = price.fault()?;
-            Some(PlanError::new(format!("details.{field}.{name}.currency"), problem))
+        faults.extend(self.opens_at.iter().filter_map(|(seat, at)| {
+            Some(PlanError::new(format!("details.opens_at.{seat}"), at.0.fault()?))
         }));
+        let has_seat = |seat: &SeatId| seats.contains(seat.as_str());
+        let of_prices = self.prices().faults(&Prices::default(), has_seat, |name| categories.contains(name));
+        faults.extend(of_prices.into_iter().map(|fault| fault.within("details")));
         faults
     }
 }
@@ -183,13 +182,6 @@ impl io::Write for Length {
 
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
-    }
-}
-
-impl Money {
-    fn fault(&self) -> Option<String> {
-        let known = self.currency.len() == 3 && self.currency.bytes().all(|b| b.is_ascii_uppercase());
-        (!known).then(|| format!("`{}` is not an ISO 4217 currency", self.currency))
     }
 }
 

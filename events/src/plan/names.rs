@@ -33,7 +33,10 @@ pub struct SeatLabel {
     pub seat_label: Option<String>,
     /// Price category; empty if the seat has none.
     pub category: String,
-    /// Null if the plan has no price for the seat.
+    /// The ticket type of a held or booked seat, if the showing has ticket types.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ticket_type: Option<String>,
+    /// The price when the seat was held, or the amount that the shop stated. Null if it is unknown.
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub price: Option<Money>,
 }
@@ -157,6 +160,7 @@ impl Names {
             row_label: row.row_label.clone(),
             seat_label: filled(row.seat_label.as_ref(), number),
             category: category.clone(),
+            ticket_type: None,
             price: self.prices.get(&at(nth)).or(price.as_ref()).cloned(),
         })
     }

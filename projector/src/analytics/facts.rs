@@ -2,11 +2,14 @@
 
 use std::collections::HashMap;
 
-use usher_events::event::{Event, HallChanged, RefusalsCounted, ReleasedHold};
+use usher_events::event::{Event, HallChanged, RefusalsCounted};
 use usher_events::ids::{HoldId, OpeningId, PlanName, ShowingId, Ticket};
+use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::{Plan, Showing};
 use usher_events::time::Timestamp;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
+use crate::history::Stage;
 use crate::store::{Batch, Located};
 
 /// When a place in line first got so far; times are independent of the order
@@ -124,8 +127,7 @@ impl Facts {
     }
 
     fn add(&mut self, located: &Located) {
-        let (opening, now) = (&located.opening, located.event.at());
-        let at = Some(now);
+        let (opening, at) = (&located.opening, Some(located.event.at()));
         match &*located.event {
             Event::OpeningScheduled(event) => {
                 self.named(opening, &event.title, event.opens_at);
@@ -143,18 +145,6 @@ impl Facts {
                 self.setups
                     .push((opening.clone(), Setup::Hall { changed: event.clone(), offset: located.offset }));
             }
-            Event::HouseSeatsReleased(event) if !event.unblocked.is_empty() => {
-                self.sold(located, &event.showing.showing, [0, 0, -many(event.unblocked.len())]);
-            }
-            Event::BookingMoved(event) if event.blocked.is_some() => {
-                self.sold(located, &event.showing, [0, 0, many(event.left.len())]);
-            }
-            Event::SeatsBlocked(event) => {
-                self.sold(located, &event.showing, [0, 0, many(event.seats.len())]);
-            }
-            Event::SeatsUnblocked(event) => {
-                self.sold(located, &event.showing, [0, 0, -many(event.seats.len())]);
-            }
             Event::RefusalsCounted(event) => self.refused(located, event),
             Event::VisitorJoined(event) => {
                 self.reached(opening, event.ticket, Reached { joined: at, ..Reached::default() });
@@ -169,59 +159,48 @@ impl Facts {
             Event::VisitorEntered(event) => {
                 self.reached(opening, event.ticket, Reached { entered: at, ..Reached::default() });
             }
-            Event::VisitorLeft(event) => self.ended(opening, &event.released, Outcome::Released, now),
-            Event::VisitsEnded(event) => {
-                let released = event.visits.iter().flat_map(|visit| &visit.released);
-                self.ended(opening, released, Outcome::Released, now);
+            setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
+        }
+        located.ledger().iter().for_each(|entry| self.enter(located, entry));
+    }
+
+    fn enter(&mut self, located: &Located, entry: &Entry<'_>) {
+        let (opening, at) = (&located.opening, located.event.at());
+        match entry.ticket.zip(Stage::of(entry)) {
+            Some((ticket, Stage::Held)) => {
+                self.reached(opening, ticket, Reached { held: Some(at), ..Reached::default() })
             }
-            Event::SeatsHeld(event) => {
-                self.reached(opening, event.ticket, Reached { held: at, ..Reached::default() });
-                let hold = self.hold(opening, event.hold);
-                hold.begun = Some(Begun { ticket: event.ticket, showing: event.showing.clone(), at: now });
-                hold.seats = Some(event.seats.len());
+            Some((ticket, _)) => {
+                self.reached(opening, ticket, Reached { booked: Some(at), ..Reached::default() })
             }
-            Event::HoldSwapped(event) => {
-                let hold = self.hold(opening, event.hold);
-                hold.swaps += 1;
-                hold.seats = Some(event.seats.len());
+            None => {}
+        }
+        let (booked, cancelled) = entry.turnover();
+        let blocked = i32::try_from(entry.blocked()).unwrap_or(i32::MAX);
+        if let Some(showing) = entry.showing.filter(|_| booked + cancelled > 0 || blocked != 0) {
+            let (opening, offset, showing) = (opening.clone(), located.offset, showing.clone());
+            let (booked, cancelled) = (many(booked), many(cancelled));
+            self.sales.push(Sale { opening, offset, showing, at, booked, cancelled, blocked });
+        }
+        let Some(hold) = entry.hold else { return };
+        let hold = self.holds.entry((opening.clone(), hold)).or_default();
+        match entry.cause {
+            Cause::Held => {
+                hold.begun = entry.ticket.zip(entry.showing.cloned()).map(|(ticket, showing)| Begun {
+                    ticket,
+                    showing,
+                    at,
+                });
+                hold.seats = Some(entry.seats.len());
             }
-            Event::HoldExtended(event) => self.hold(opening, event.hold).extensions += 1,
-            Event::HoldReleased(event) => self.ended(opening, [&event.released], Outcome::Released, now),
-            Event::HoldsExpired(event) => {
-                let released = event.holds.iter().map(|hold| &hold.released);
-                self.ended(opening, released, Outcome::Expired, now);
+            Cause::Swapped => (hold.swaps, hold.seats) = (hold.swaps + 1, Some(entry.seats.len())),
+            Cause::Extended => hold.extensions += 1,
+            Cause::Released => hold.ended = Some((Outcome::Released, at)),
+            Cause::Expired => hold.ended = Some((Outcome::Expired, at)),
+            Cause::Booked { late } => {
+                hold.ended = Some((if late { Outcome::BookedLate } else { Outcome::Booked }, at))
             }
-            Event::BookingConfirmed(event) => {
-                self.reached(opening, event.ticket, Reached { booked: at, ..Reached::default() });
-                let outcome = if event.late { Outcome::BookedLate } else { Outcome::Booked };
-                self.hold(opening, event.hold).ended = Some((outcome, now));
-                self.sold(located, &event.showing, [many(event.seats.len()), 0, 0]);
-            }
-            Event::BookingCancelled(event) => {
-                self.sold(located, &event.showing, [0, many(event.freed.len()), 0]);
-            }
-            Event::PolicyChanged(_)
-            | Event::MessageChanged(_)
-            | Event::OpeningOpened(_)
-            | Event::OpeningPaused(_)
-            | Event::OpeningResumed(_)
-            | Event::OpeningDrained(_)
-            | Event::OpeningClosed(_)
-            | Event::LobbyClosed(_)
-            | Event::DrawHeld(_)
-            | Event::AdmissionsExpired(_)
-            | Event::VisitorsWentAway(_)
-            | Event::VisitorsReturned(_)
-            | Event::PaymentStarted(_)
-            | Event::PaymentEnded(_)
-            | Event::RefundDue(_)
-            | Event::RefundPaid(_)
-            | Event::BookingMoved(_)
-            | Event::CheckedIn(_)
-            | Event::HouseSeatsReleased(_)
-            | Event::WriterClaimed(_)
-            | Event::KeysChanged(_)
-            | Event::WriterAlive(_) => {}
+            _ => {}
         }
     }
 
@@ -238,34 +217,6 @@ impl Facts {
         if ticket != Ticket::HOUSE {
             self.visitors.entry((opening.clone(), ticket)).or_default().and(reached);
         }
-    }
-
-    fn hold(&mut self, opening: &OpeningId, hold: HoldId) -> &mut HoldMarks {
-        self.holds.entry((opening.clone(), hold)).or_default()
-    }
-
-    fn ended<'a>(
-        &mut self,
-        opening: &OpeningId,
-        released: impl IntoIterator<Item = &'a ReleasedHold>,
-        outcome: Outcome,
-        at: Timestamp,
-    ) {
-        for released in released {
-            self.hold(opening, released.hold).ended = Some((outcome, at));
-        }
-    }
-
-    fn sold(&mut self, located: &Located, showing: &ShowingId, [booked, cancelled, blocked]: [i32; 3]) {
-        self.sales.push(Sale {
-            opening: located.opening.clone(),
-            offset: located.offset,
-            showing: showing.clone(),
-            at: located.event.at(),
-            booked,
-            cancelled,
-            blocked,
-        });
     }
 
     fn named(&mut self, opening: &OpeningId, title: &str, opens_at: Timestamp) {

@@ -4,9 +4,11 @@
 use async_trait::async_trait;
 use serde_json::{Value, json};
 use sqlx::{PgConnection, Postgres, QueryBuilder};
-use usher_events::event::{Event, HallChanged, ReleasedHold};
-use usher_events::ids::{BookingId, HoldId, SeatId, ShowingId, Ticket};
+use usher_events::event::{Event, HallChanged};
+use usher_events::ids::Ticket;
+use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::{Names, Plan, Showing};
+use usher_events::{queue_events, sale_events, writer_events};
 use usher_reach::database::Database;
 use uuid::Uuid;
 
@@ -34,112 +36,74 @@ impl PostgresSeatEvents {
 }
 
 /// Something that happened to seats of one showing.
-#[derive(Debug)]
+#[derive(Debug, Clone, Default)]
 struct SeatEvent {
     what: &'static str,
     hold: Option<Uuid>,
     booking: Option<Uuid>,
     ticket: Option<Ticket>,
+    /// Empty where it is that of the hold.
     showing: String,
     seats: Value,
+    fares: Option<Value>,
     reason: Option<String>,
     times: i64,
 }
 
 impl SeatEvent {
-    fn new(what: &'static str, showing: &ShowingId, seats: &[SeatId]) -> Self {
-        let (showing, seats) = (showing.as_str().to_owned(), json!(seats));
-        Self { what, hold: None, booking: None, ticket: None, showing, seats, reason: None, times: 1 }
+    fn of(entry: &Entry<'_>) -> Option<Self> {
+        let (what, reason) = match entry.cause {
+            Cause::Blocked(_) => ("blocked", None),
+            Cause::Unblocked => ("unblocked", None),
+            Cause::Held => ("held", None),
+            Cause::Swapped => ("swapped", None),
+            Cause::PaymentStarted => ("paying", None),
+            Cause::Released => ("released", None),
+            Cause::Expired => ("expired", None),
+            Cause::Booked { late } => (if late { "booked_late" } else { "booked" }, None),
+            Cause::MovedFrom { .. } => ("moved_from", None),
+            Cause::MovedTo => ("moved_to", None),
+            Cause::Cancelled => ("cancelled", None),
+            Cause::Unbooked(reason) => ("refund", json!(reason).as_str().map(ToOwned::to_owned)),
+            Cause::SwappedOut
+            | Cause::Extended
+            | Cause::PaymentEnded
+            | Cause::Refunded
+            | Cause::CheckedIn(_)
+            | Cause::CheckInUndone(_)
+            | Cause::CodeReplaced => return None,
+        };
+        let fares = entry.fares.only(entry.seats);
+        Some(Self {
+            what,
+            hold: entry.hold.map(|hold| hold.0),
+            booking: entry.booking.map(|booking| booking.0),
+            ticket: entry.ticket,
+            showing: entry.showing.map(ToString::to_string).unwrap_or_default(),
+            seats: json!(entry.seats),
+            fares: (!fares.is_empty()).then(|| json!(fares)),
+            reason,
+            times: 1,
+        })
     }
-
-    fn of(self, hold: HoldId, ticket: Ticket) -> Self {
-        Self { hold: Some(hold.0), ticket: Some(ticket), ..self }
-    }
-
-    fn booked(self, booking: BookingId) -> Self {
-        Self { booking: Some(booking.0), ..self }
-    }
-}
-
-fn ended(what: &'static str, ticket: Ticket, released: &ReleasedHold) -> SeatEvent {
-    SeatEvent::new(what, &released.showing, &released.seats).of(released.hold, ticket)
 }
 
 fn seat_events(event: &Event) -> Vec<SeatEvent> {
-    match event {
-        Event::SeatsBlocked(event) => vec![SeatEvent::new("blocked", &event.showing, &event.seats)],
-        Event::SeatsUnblocked(event) => vec![SeatEvent::new("unblocked", &event.showing, &event.seats)],
-        Event::SeatsHeld(event) => {
-            vec![SeatEvent::new("held", &event.showing, &event.seats).of(event.hold, event.ticket)]
-        }
-        Event::HoldSwapped(event) => {
-            vec![SeatEvent::new("swapped", &event.showing, &event.seats).of(event.hold, event.ticket)]
-        }
-        Event::HoldReleased(event) => vec![ended("released", event.ticket, &event.released)],
-        Event::HoldsExpired(event) => {
-            event.holds.iter().map(|hold| ended("expired", hold.ticket, &hold.released)).collect()
-        }
-        Event::VisitorLeft(event) => {
-            event.released.iter().map(|released| ended("released", event.ticket, released)).collect()
-        }
-        Event::VisitsEnded(event) => {
-            let of = |ticket: Ticket| move |released: &ReleasedHold| ended("released", ticket, released);
-            event.visits.iter().flat_map(|visit| visit.released.iter().map(of(visit.ticket))).collect()
-        }
-        Event::BookingConfirmed(event) => {
-            let what = if event.late { "booked_late" } else { "booked" };
-            let booked = SeatEvent::new(what, &event.showing, &event.seats).of(event.hold, event.ticket);
-            vec![booked.booked(event.booking)]
-        }
-        Event::BookingCancelled(event) => {
-            let cancelled = SeatEvent::new("cancelled", &event.showing, &event.freed).booked(event.booking);
-            vec![SeatEvent { ticket: Some(event.ticket), ..cancelled }]
-        }
-        Event::BookingMoved(event) => {
-            let moved = |what, seats| SeatEvent {
-                ticket: Some(event.ticket),
-                ..SeatEvent::new(what, &event.showing, seats).booked(event.booking)
-            };
-            let blocked =
-                event.blocked.as_ref().map(|_| SeatEvent::new("blocked", &event.showing, &event.left));
-            [moved("moved_from", &event.left), moved("moved_to", &event.taken)]
-                .into_iter()
-                .chain(blocked)
-                .collect()
-        }
-        Event::HouseSeatsReleased(event) => {
-            vec![SeatEvent::new("unblocked", &event.showing.showing, &event.unblocked)]
-        }
-        // Its showing is that of the hold.
-        Event::RefundDue(event) => {
-            let reason = json!(event.reason).as_str().map(ToOwned::to_owned);
-            let (hold, ticket) = (Some(event.hold.0), Some(event.ticket));
-            let (booking, showing, seats) = (Some(event.booking.0), String::new(), json!([]));
-            vec![SeatEvent { what: "refund", hold, booking, ticket, showing, seats, reason, times: 1 }]
-        }
-        Event::PaymentStarted(event) => {
-            let (hold, ticket) = (Some(event.hold.0), Some(event.ticket));
-            let (showing, seats) = (String::new(), json!([]));
-            vec![SeatEvent {
-                what: "paying",
-                hold,
-                booking: None,
-                ticket,
-                showing,
-                seats,
-                reason: None,
-                times: 1,
-            }]
-        }
-        Event::RefusalsCounted(event) => {
-            let refused = event.by_seat.iter().map(|refused| SeatEvent {
-                times: signed(refused.count),
-                ..SeatEvent::new("refused", &refused.showing, std::slice::from_ref(&refused.seat))
-            });
-            refused.collect()
-        }
-        _ => Vec::new(),
+    if let Event::RefusalsCounted(event) = event {
+        let refused = event.by_seat.iter().map(|refused| SeatEvent {
+            what: "refused",
+            showing: refused.showing.to_string(),
+            seats: json!([refused.seat]),
+            times: signed(refused.count),
+            ..SeatEvent::default()
+        });
+        return refused.collect();
     }
+    let entries = ledger::entries(event, None);
+    let vacated = entries.iter().filter(|entry| matches!(entry.cause, Cause::MovedFrom { blocked: Some(_) }));
+    let blocked =
+        vacated.map(|entry| Entry { cause: Cause::Blocked(""), ticket: None, booking: None, ..*entry });
+    entries.iter().copied().chain(blocked).filter_map(|entry| SeatEvent::of(&entry)).collect()
 }
 
 /// What changed of the opening itself: what its event is called, and what it says.
@@ -163,19 +127,22 @@ fn changes(event: &Event) -> Vec<(&'static str, Value)> {
         | Event::OpeningResumed(_)
         | Event::OpeningDrained(_)
         | Event::OpeningClosed(_) => vec![(event.kind(), json!({}))],
-        _ => Vec::new(),
+        Event::PlanAdded(_)
+        | Event::HouseSeatsReleased(_)
+        | Event::MessageChanged(_)
+        | queue_events!()
+        | sale_events!()
+        | writer_events!() => Vec::new(),
     }
 }
 
 /// The halls that an event brings.
 fn plans(event: &Event) -> Vec<(&str, &Plan)> {
-    match event {
-        Event::OpeningScheduled(event) => {
-            event.plans.iter().map(|(name, plan)| (name.as_str(), plan)).collect()
-        }
-        Event::PlanAdded(event) => vec![(event.name.as_str(), &event.plan)],
-        _ => Vec::new(),
+    if let Event::OpeningScheduled(event) = event {
+        return event.plans.iter().map(|(name, plan)| (name.as_str(), plan)).collect();
     }
+    let Event::PlanAdded(event) = event else { return Vec::new() };
+    vec![(event.name.as_str(), &event.plan)]
 }
 
 /// Each row with where its event stands, and its rank in it.
@@ -204,14 +171,17 @@ impl Tables for PostgresSeatEvents {
         for some in ranked(batch, seat_events).chunks(ROWS) {
             let mut insert = QueryBuilder::<Postgres>::new(
                 "INSERT INTO analytics.seat_events (opening, partition, at_offset, nth, at, what, hold, booking, \
-                 ticket, showing, seats, reason, times) ",
+                 ticket, showing, seats, reason, times, fares) ",
             );
             insert.push_values(some, |mut row, (located, nth, event)| {
                 row.push_bind(located.opening.as_str()).push_bind(partition);
                 row.push_bind(signed(located.offset)).push_bind(nth).push_bind(located.event.at().0);
                 row.push_bind(event.what).push_bind(event.hold).push_bind(event.booking);
                 row.push_bind(event.ticket.map(|ticket| ticket.0.to_vec())).push_bind(&event.showing);
-                row.push_bind(&event.seats).push_bind(&event.reason).push_bind(event.times);
+                row.push_bind(&event.seats)
+                    .push_bind(&event.reason)
+                    .push_bind(event.times)
+                    .push_bind(&event.fares);
             });
             insert.push(" ON CONFLICT DO NOTHING").build().execute(&mut *connection).await?;
         }
@@ -259,13 +229,14 @@ async fn hall(
 ) -> Result<(), sqlx::Error> {
     let blocked = plan.details.blocked_at_first();
     let (mut seats, mut categories, mut off) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut amounts, mut currencies) = (Vec::new(), Vec::new());
+    let (mut amounts, mut currencies, mut own) = (Vec::new(), Vec::new(), Vec::new());
     let (mut zones, mut rows, mut numbers) = (Vec::new(), Vec::new(), Vec::new());
     let names = Names::of(plan);
     for (nth, seat) in plan.seating.seats().enumerate() {
         let Some(place) = names.place(nth, seat.seat_guid.clone()) else { continue };
         off.push(blocked.contains(&seat.seat_guid));
         seats.push(seat.seat_guid.as_str());
+        own.push(plan.details.seat_prices.contains_key(&seat.seat_guid));
         zones.push(place.zone);
         rows.push(place.row_label.unwrap_or(place.row));
         numbers.push(place.seat_label.unwrap_or(place.number));
@@ -275,14 +246,21 @@ async fn hall(
     }
     let insert = sqlx::query(
         "INSERT INTO analytics.plan_seats
-             (opening, partition, plan, seat, category, blocked, amount, currency, zone, \"row\", number)
+             (opening, partition, plan, seat, category, blocked, amount, currency, zone, \"row\", number, own_price)
          SELECT $1, $2, $3, * FROM UNNEST($4::text[], $5::text[], $6::boolean[], $7::bigint[], $8::text[],
-                                          $9::text[], $10::text[], $11::text[])
+                                          $9::text[], $10::text[], $11::text[], $12::boolean[])
          ON CONFLICT DO NOTHING",
     );
     let insert = insert.bind(opening).bind(partition).bind(name).bind(&seats[..]).bind(&categories[..]);
     let insert = insert.bind(&off[..]).bind(&amounts[..]).bind(&currencies[..]);
-    insert.bind(&zones[..]).bind(&rows[..]).bind(&numbers[..]).execute(connection).await.map(drop)
+    insert
+        .bind(&zones[..])
+        .bind(&rows[..])
+        .bind(&numbers[..])
+        .bind(&own[..])
+        .execute(connection)
+        .await
+        .map(drop)
 }
 
 /// The views take a seat as blocked by its last event, or else by its showing's plan. This gives

@@ -1,13 +1,16 @@
 //! What an event changes in a booking view. Views copy and never infer.
 
-use usher_events::event::{Event, HallChanged, ReleasedHold};
+use usher_events::event::{Event, HallChanged};
 use usher_events::ids::{BookingId, HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId};
+use usher_events::ledger::{Cause, Entry, Scan};
 use usher_events::plan::{Plan, Showing};
+use usher_events::prices::Fares;
 use usher_events::states::{BookingState, HoldState};
 use usher_events::time::Timestamp;
+use usher_events::{queue_events, sale_events, writer_events};
 
-use super::{BookingView, CheckIn, HoldView, Refund, SeatStep, SettlementView, StaffAction, seat_step};
-use crate::store::{Deadline, Located};
+use super::{BookingEdit, BookingView, CheckIn, HoldView, Refund, SeatStep, SettlementView, StaffAction};
+use crate::store::{Deadline, Located, Takeover};
 
 /// One change of a booking view.
 #[derive(Debug, Clone, PartialEq)]
@@ -31,18 +34,12 @@ pub enum Change {
     },
     /// A hold is there.
     Hold(HoldView),
-    /// A hold is something else now.
-    HoldState(HoldId, HoldState),
-    /// A hold has other seats now.
-    HoldSeats(HoldId, Vec<SeatId>),
-    /// A hold lasts longer.
-    HoldDeadline(HoldId, Deadline),
+    /// A hold has changed.
+    HoldEdit(HoldId, HoldEdit),
     /// A booking is there.
     Booking(BookingView),
-    /// A booking has these seats now; with none it is cancelled.
-    BookingSeats(BookingId, Vec<SeatId>),
-    /// The guests of a booking came in.
-    CheckIn(BookingId, CheckIn),
+    /// A booking has changed.
+    BookingEdit(BookingId, BookingEdit),
     /// Money must go back.
     Refund(Refund),
     /// It went back.
@@ -53,15 +50,62 @@ pub enum Change {
     Operated(StaffAction),
 }
 
+/// What changes in an existing hold.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct HoldEdit {
+    pub(super) state: Option<HoldState>,
+    pub(super) seats: Option<(Vec<SeatId>, Fares)>,
+    pub(super) expires_at: Option<Deadline>,
+    pub(super) slow: Option<bool>,
+    /// The newest takeover when it ended. Later ones no longer move its deadline.
+    pub(super) ended_under: Option<Takeover>,
+}
+
+impl HoldEdit {
+    /// This edit followed by `later`.
+    pub(super) fn then(&mut self, later: Self) {
+        *self = Self {
+            state: later.state.or(self.state),
+            seats: later.seats.or(self.seats.take()),
+            expires_at: later.expires_at.or(self.expires_at),
+            slow: later.slow.or(self.slow),
+            ended_under: later.ended_under.or(self.ended_under),
+        };
+    }
+
+    pub(super) fn apply(self, hold: &mut HoldView) {
+        hold.state = self.state.unwrap_or(hold.state);
+        hold.slow = self.slow.unwrap_or(hold.slow);
+        hold.expires_at = self.expires_at.unwrap_or(hold.expires_at);
+        hold.expires_at.at = hold.expires_at.falls(self.ended_under);
+        if let Some(seats) = self.seats {
+            (hold.seats, hold.fares) = seats;
+        }
+    }
+}
+
 impl Change {
     /// What `located` changes, in order.
     pub fn of(located: &Located) -> Vec<Self> {
-        let given = located.offset;
         let mut changes: Vec<Self> = StaffAction::of(located).map(Self::Operated).into_iter().collect();
-        let ended = |changes: &mut Vec<Self>, released: &ReleasedHold, state| {
-            changes.push(Self::HoldState(released.hold, state));
-        };
-        match &*located.event {
+        Self::of_setup(&located.event, &mut changes);
+        let (entries, mut vacated) = (located.ledger(), &[][..]);
+        for entry in &entries {
+            Self::of_entry(located, entry, vacated, &mut changes);
+            vacated = entry.seats;
+        }
+        changes.extend(
+            entries.iter().filter_map(|entry| Refund::of(entry, located.event.at())).map(Self::Refund),
+        );
+        changes.extend(entries.iter().filter_map(|entry| {
+            let step = SeatStep::of(entry, &located.event)?;
+            Some(Self::Seats { showing: entry.showing?.clone(), seats: entry.seats.to_vec(), step })
+        }));
+        changes
+    }
+
+    fn of_setup(event: &Event, changes: &mut Vec<Self>) {
+        match event {
             Event::OpeningScheduled(event) => {
                 let plans = event.plans.iter();
                 changes.extend(plans.map(|(name, plan)| Self::Plan(name.clone(), Box::new(plan.clone()))));
@@ -74,71 +118,7 @@ impl Change {
             Event::ShowingChanged(event) => changes.push(Self::ShowingIs(event.showing.clone())),
             Event::HouseSeatsReleased(event) => changes.push(Self::ShowingIs(event.showing.clone())),
             Event::HallChanged(event) => changes.push(Self::Hall(event.clone())),
-            Event::SeatsHeld(event) => {
-                changes.push(Self::Hold(HoldView {
-                    hold: event.hold,
-                    ticket: event.ticket,
-                    showing: event.showing.clone(),
-                    seats: event.seats.clone(),
-                    state: HoldState::Live,
-                    expires_at: Deadline { at: event.expires_at, given },
-                    booking: None,
-                    former_plan: None,
-                }));
-            }
-            Event::HoldSwapped(event) => {
-                changes.push(Self::HoldSeats(event.hold, event.seats.clone()));
-            }
-            Event::HoldExtended(event) => {
-                changes.push(Self::HoldDeadline(event.hold, Deadline { at: event.expires_at, given }));
-            }
-            Event::HoldReleased(event) => ended(&mut changes, &event.released, HoldState::Released),
-            Event::HoldsExpired(event) => {
-                event.holds.iter().for_each(|hold| ended(&mut changes, &hold.released, HoldState::Expired));
-            }
-            Event::VisitorLeft(event) => {
-                event.released.iter().for_each(|hold| ended(&mut changes, hold, HoldState::Released));
-            }
-            Event::VisitsEnded(event) => {
-                let released = event.visits.iter().flat_map(|visit| &visit.released);
-                released.for_each(|hold| ended(&mut changes, hold, HoldState::Released));
-            }
-            Event::BookingConfirmed(event) => {
-                changes.push(Self::HoldState(event.hold, HoldState::Booked));
-                changes.push(Self::Booking(BookingView {
-                    booking: event.booking,
-                    ticket: event.ticket,
-                    hold: event.hold,
-                    showing: event.showing.clone(),
-                    seats: event.seats.clone(),
-                    state: BookingState::Booked,
-                    payment_reference: event.payment_reference.clone(),
-                    reference: event.reference.clone(),
-                    late: event.late,
-                    booked_at: Some(event.at),
-                    check_ins: Vec::new(),
-                }));
-                let settlement = SettlementView { booking: event.booking, refund: None };
-                changes.push(Self::Settlement(event.hold, event.payment_reference.clone(), settlement));
-            }
-            Event::BookingCancelled(event) => {
-                changes.push(Self::BookingSeats(event.booking, event.remaining.clone()));
-            }
-            Event::BookingMoved(event) => {
-                changes.push(Self::BookingSeats(event.booking, event.seats.clone()))
-            }
-            Event::CheckedIn(event) => {
-                let check_in = CheckIn { at: event.entered_at, door: event.door.clone() };
-                changes.push(Self::CheckIn(event.booking, check_in));
-            }
-            Event::RefundPaid(event) => changes.push(Self::RefundPaid(event.refund, event.at)),
-            Event::RefundDue(event) => {
-                let settlement = SettlementView { booking: event.booking, refund: Some(event.reason) };
-                changes.push(Self::Settlement(event.hold, event.payment_reference.clone(), settlement));
-            }
             Event::OpeningRescheduled(_)
-            | Event::SeatsBlocked(_)
-            | Event::SeatsUnblocked(_)
             | Event::PolicyChanged(_)
             | Event::MessageChanged(_)
             | Event::OpeningOpened(_)
@@ -146,24 +126,102 @@ impl Change {
             | Event::OpeningResumed(_)
             | Event::OpeningDrained(_)
             | Event::OpeningClosed(_)
-            | Event::RefusalsCounted(_)
-            | Event::VisitorJoined(_)
-            | Event::TicketMoved(_)
-            | Event::LobbyClosed(_)
-            | Event::DrawHeld(_)
-            | Event::VisitorsAdmitted(_)
-            | Event::AdmissionsExpired(_)
-            | Event::VisitorsWentAway(_)
-            | Event::VisitorsReturned(_)
-            | Event::VisitorEntered(_)
-            | Event::PaymentStarted(_)
-            | Event::PaymentEnded(_)
-            | Event::WriterClaimed(_)
-            | Event::KeysChanged(_)
-            | Event::WriterAlive(_) => {}
+            | queue_events!()
+            | sale_events!()
+            | writer_events!() => {}
         }
-        changes.extend(Refund::of(&located.event).map(Self::Refund));
-        changes.extend(seat_step::changes(located));
-        changes
     }
+
+    /// `vacated` are the seats of the entry before.
+    fn of_entry(located: &Located, entry: &Entry<'_>, vacated: &[SeatId], changes: &mut Vec<Self>) {
+        let expires_at = entry.deadline.map(|at| Deadline { at, given: located.offset });
+        let remaining = || (entry.remaining.to_vec(), entry.fares.only(entry.remaining));
+        let hold = |edit| entry.hold.map(|hold| Self::HoldEdit(hold, edit));
+        let ended =
+            |state, ended_under| hold(HoldEdit { state: Some(state), ended_under, ..HoldEdit::default() });
+        let booking = |edit| entry.booking.map(|booking| Self::BookingEdit(booking, edit));
+        let reseated =
+            || booking(BookingEdit::Seats(entry.remaining.to_vec(), entry.fares.only(entry.remaining)));
+        let settled = |refund| {
+            Some(Self::Settlement(
+                entry.hold?,
+                entry.payment?.clone(),
+                SettlementView { booking: entry.booking?, refund },
+            ))
+        };
+        let check_in = |Scan { check_in, door, at }| CheckIn {
+            at,
+            door: door.to_owned(),
+            check_in: Some(check_in),
+            seats: entry.seats.to_vec(),
+        };
+        let takeover = located.before.takeover;
+        let change = match entry.cause {
+            Cause::Held => new_hold(entry, expires_at).map(Self::Hold),
+            Cause::Swapped => hold(HoldEdit { seats: Some(remaining()), ..HoldEdit::default() }),
+            Cause::Extended => hold(HoldEdit { expires_at, ..HoldEdit::default() }),
+            Cause::PaymentStarted | Cause::PaymentEnded => expires_at.and_then(|_| {
+                hold(HoldEdit {
+                    expires_at,
+                    slow: Some(entry.cause == Cause::PaymentStarted),
+                    ..HoldEdit::default()
+                })
+            }),
+            Cause::Released => ended(HoldState::Released, takeover),
+            Cause::Expired => ended(HoldState::Expired, takeover),
+            Cause::Booked { late } => {
+                changes.extend(ended(HoldState::Booked, takeover.filter(|_| !late)));
+                changes.extend(new_booking(entry, late, located.event.at()).map(Self::Booking));
+                settled(None)
+            }
+            Cause::Unbooked(reason) => settled(Some(reason)),
+            Cause::Cancelled => reseated(),
+            Cause::MovedTo => {
+                let pairs = vacated.iter().cloned().zip(entry.seats.iter().cloned());
+                changes.extend(booking(BookingEdit::Moved(pairs.collect())));
+                reseated()
+            }
+            Cause::CheckedIn(scan) => booking(BookingEdit::CheckIn(check_in(scan))),
+            Cause::CheckInUndone(scan) => booking(BookingEdit::UndoCheckIn(check_in(scan))),
+            Cause::CodeReplaced => {
+                entry.reference.and_then(|new| booking(BookingEdit::Reference(new.to_owned())))
+            }
+            Cause::Refunded => entry.refund.map(|refund| Self::RefundPaid(refund, located.event.at())),
+            Cause::Blocked(_) | Cause::Unblocked | Cause::SwappedOut | Cause::MovedFrom { .. } => None,
+        };
+        changes.extend(change);
+    }
+}
+
+fn new_hold(entry: &Entry<'_>, expires_at: Option<Deadline>) -> Option<HoldView> {
+    Some(HoldView {
+        hold: entry.hold?,
+        ticket: entry.ticket?,
+        showing: entry.showing?.clone(),
+        seats: entry.seats.to_vec(),
+        state: HoldState::Live,
+        expires_at: expires_at?,
+        booking: None,
+        former_plan: None,
+        fares: entry.fares.clone(),
+        slow: false,
+    })
+}
+
+fn new_booking(entry: &Entry<'_>, late: bool, at: Timestamp) -> Option<BookingView> {
+    Some(BookingView {
+        booking: entry.booking?,
+        ticket: entry.ticket?,
+        hold: entry.hold?,
+        showing: entry.showing?.clone(),
+        seats: entry.seats.to_vec(),
+        state: BookingState::Booked,
+        payment_reference: entry.payment?.clone(),
+        reference: entry.reference.map(ToOwned::to_owned),
+        late,
+        booked_at: Some(at),
+        check_ins: Vec::new(),
+        fares: entry.fares.clone(),
+        former_references: Vec::new(),
+    })
 }

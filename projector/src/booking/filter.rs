@@ -93,7 +93,7 @@ impl BookingsAsked {
             && fits(&self.state, &booking.state)
             && fits(&self.payment_reference, &booking.payment_reference)
             && self.reference.is_none_or(|called| booking.reference == Some(called.to_string()))
-            && u32::try_from(booking.check_ins.len()).is_ok_and(|times| self.check_ins().contains(&times))
+            && u32::try_from(booking.scans()).is_ok_and(|times| self.check_ins().contains(&times))
     }
 }
 

@@ -14,6 +14,7 @@ use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
 use usher_events::plan::{Plan, Showing};
+use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
 use usher_log::{Log, Partition};
 use usher_shelf::{Fault, Shelf};
@@ -226,7 +227,9 @@ impl BookingReader for MemoryBookings {
         reference: &BookingReference,
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
         let read = |bookings: &Bookings| {
-            bookings.bookings.get(bookings.references.get(&reference.to_string())?).cloned()
+            let reference = reference.to_string();
+            let booking = bookings.bookings.get(bookings.references.get(&reference)?)?;
+            (booking.reference == Some(reference)).then(|| booking.clone())
         };
         self.store.ask(opening, partition, |bookings| bookings.and_then(read)).await
     }
@@ -279,6 +282,23 @@ impl BookingReader for MemoryBookings {
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, Guests>>, ViewError> {
         self.store.ask(opening, partition, |all| all.map(Bookings::guests).unwrap_or_default()).await
+    }
+
+    async fn booked_fares(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        showing: &ShowingId,
+    ) -> Result<AsOf<Fares>, ViewError> {
+        let read = |all: Option<&Bookings>| {
+            let all = all.into_iter().flat_map(|all| all.bookings.iter()).map(|(_, booking)| booking);
+            Fares(
+                all.filter(|booking| booking.showing == *showing)
+                    .flat_map(|booking| booking.fares.0.clone())
+                    .collect(),
+            )
+        };
+        self.store.ask(opening, partition, read).await
     }
 
     async fn seat_steps(

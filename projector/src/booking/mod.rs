@@ -8,6 +8,7 @@ pub mod memory;
 mod names;
 #[cfg(feature = "servers")]
 pub mod postgres;
+mod record;
 mod refund;
 mod rows;
 mod seat_step;
@@ -22,19 +23,21 @@ use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
 };
 use usher_events::plan::{Plan, Showing};
+use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
-use usher_events::states::{BookingState, HoldState, SeatState};
+use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 
 use crate::page::{Page, Paging};
-use crate::store::{AsOf, Checkpoint, Deadline, ViewError};
+use crate::store::{AsOf, Checkpoint, Deadline, Takeover, ViewError};
 
 #[allow(deprecated)]
 pub use crate::deprecated::{OPERATED_SHOWN, Operated};
-pub use change::Change;
+pub use change::{Change, HoldEdit};
 pub use filter::{About, BookingsAsked, CameIn, HoldsAsked, RefundsAsked};
 pub use names::{NamedHall, SeatNames};
+pub use record::{BookingEdit, BookingView, CheckIn};
 pub use refund::{Refund, RefundState, RefundView};
 pub use seat_step::{SEAT_STEPS_TOLD, SeatStep};
 pub use staff_actions::{STAFF_ACTIONS_SHOWN, StaffAction};
@@ -92,50 +95,22 @@ pub struct HoldView {
     pub booking: Option<BookingId>,
     /// The plan that its seats are of, where its showing began anew since.
     pub former_plan: Option<PlanName>,
+    /// Ticket types, and prices that differ from the plan's.
+    pub fares: Fares,
+    /// Whether a slow payment keeps it beyond the visit.
+    pub slow: bool,
 }
 
-/// A booking.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct BookingView {
-    /// The booking.
-    pub booking: BookingId,
-    /// Whose.
-    pub ticket: Ticket,
-    /// The hold that became it.
-    pub hold: HoldId,
-    /// Of which showing.
-    pub showing: ShowingId,
-    /// The seats that are still booked.
-    pub seats: Vec<SeatId>,
-    /// What it is.
-    pub state: BookingState,
-    /// The merchant's payment.
-    pub payment_reference: PaymentReference,
-    /// What people read out; none for bookings older than references.
-    pub reference: Option<String>,
-    /// Whether the payment came after the hold's end.
-    pub late: bool,
-    /// When; none in tables that are older than this field.
-    pub booked_at: Option<Timestamp>,
-    /// When its guests came in, in the order in which the doors told it.
-    pub check_ins: Vec<CheckIn>,
-}
-
-impl BookingView {
-    /// These seats stay booked; with none of them it is cancelled.
-    fn keep(&mut self, seats: Vec<SeatId>) {
-        self.state = if seats.is_empty() { BookingState::Cancelled } else { BookingState::Booked };
-        self.seats = seats;
+impl HoldView {
+    /// When it expires, given the partition's newest takeover, or when it would have.
+    pub fn deadline(&self, takeover: Option<Takeover>) -> Timestamp {
+        self.expires_at.falls(takeover.filter(|_| self.state == HoldState::Live))
     }
-}
 
-/// The guests of a booking came in.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CheckIn {
-    /// When.
-    pub at: Timestamp,
-    /// Where.
-    pub door: String,
+    /// The deadline of its slow payment, while it waits for one.
+    pub fn pay_by(&self, takeover: Option<Takeover>) -> Option<Timestamp> {
+        (self.slow && self.state == HoldState::Live).then(|| self.deadline(takeover))
+    }
 }
 
 /// Who is expected at a showing, and who came: of the bookings that are not cancelled.
@@ -145,11 +120,11 @@ pub struct Guests {
     pub bookings: u64,
     /// Their seats.
     pub seats: u64,
-    /// How many were checked in.
+    /// How many have a seat that is checked in.
     pub checked_in: u64,
-    /// The seats of these.
+    /// The seats that are checked in.
     pub seats_in: u64,
-    /// How many were checked in more than once.
+    /// How many have a seat that was checked in more than once.
     pub twice: u64,
     /// The seats that the house booked.
     pub of_house: BTreeSet<SeatId>,
@@ -276,6 +251,14 @@ pub trait BookingReader: Send + Sync + 'static {
         opening: &OpeningId,
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, Guests>>, ViewError>;
+
+    /// The fares of a showing's booked seats.
+    async fn booked_fares(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        showing: &ShowingId,
+    ) -> Result<AsOf<Fares>, ViewError>;
 
     /// What happened to a seat since its showing last began anew, in order: the newest
     /// [`SEAT_STEPS_TOLD`].

@@ -4,11 +4,12 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use tokio::sync::Mutex;
-use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
-use usher_events::plan::{Names, Plan, SeatDetails, SeatLabel};
+use usher_events::ids::{HoldId, OpeningId, PlanName, SeatId, ShowingId};
+use usher_events::plan::{Money, Names, Plan, SeatDetails, SeatLabel, Showing};
+use usher_events::prices::Fares;
 use usher_log::partition::partition_of;
 
-use super::BookingReader;
+use super::{BookingReader, HoldView};
 use crate::store::{AsOf, ViewError};
 
 /// How many seats the halls may have whose names are kept.
@@ -43,6 +44,16 @@ impl NamedHall {
     /// The same of several, in their order.
     pub fn places(&self, seats: &[SeatId]) -> Vec<SeatLabel> {
         seats.iter().filter_map(|seat| self.place(seat)).collect()
+    }
+
+    /// A seat with the standard price that `showing` has now.
+    pub fn offered(&self, showing: &Showing, place: SeatLabel) -> SeatLabel {
+        showing.prices.offered(&self.details.prices(), place)
+    }
+
+    /// The amount of a hold, booking or refund.
+    pub fn total(&self, seats: &[SeatId], fares: &Fares) -> Option<Money> {
+        fares.total(seats, |seat| self.place(seat)?.price)
     }
 }
 
@@ -82,12 +93,30 @@ impl SeatNames {
         showing: &ShowingId,
         seats: &[SeatId],
     ) -> Result<AsOf<Option<Vec<SeatLabel>>>, ViewError> {
+        Ok(self.hall_of(opening, showing).await?.map(|hall| hall.map(|hall| hall.places(seats))))
+    }
+
+    /// A hold; none as long as the views do not know it.
+    pub(crate) async fn hold(
+        &self,
+        opening: &OpeningId,
+        hold: HoldId,
+    ) -> Result<AsOf<Option<HoldView>>, ViewError> {
+        self.bookings.hold(opening, partition_of(opening, self.partitions), hold).await
+    }
+
+    /// The hall that a showing has now; none as long as the views do not know the showing.
+    pub(crate) async fn hall_of(
+        &self,
+        opening: &OpeningId,
+        showing: &ShowingId,
+    ) -> Result<AsOf<Option<Arc<NamedHall>>>, ViewError> {
         let plan = self.bookings.plan_of(opening, partition_of(opening, self.partitions), showing).await?;
         let hall = match &plan.value {
             Some(plan) => Some(self.hall(opening, plan).await?),
             None => None,
         };
-        Ok(plan.map(|_| hall.map(|hall| hall.places(seats))))
+        Ok(plan.map(|_| hall))
     }
 
     /// The hall of a plan that the views have named.

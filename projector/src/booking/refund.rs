@@ -1,8 +1,10 @@
 //! Money that must go back: a payment that became no booking, or seats that were cancelled.
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Event, RefundReason};
+use usher_events::event::RefundReason;
 use usher_events::ids::{HoldId, PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket};
+use usher_events::ledger::{Cause, Entry};
+use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 
 /// What the log says of a refund. The rest is its hold's or its booking's.
@@ -12,22 +14,22 @@ pub struct Refund {
     pub(super) payment_reference: PaymentReference,
     /// The hold that was paid for in vain, and why.
     pub(super) unbooked: Option<(HoldId, RefundReason)>,
-    /// The seats that were cancelled.
-    pub(super) cancelled: Option<Vec<SeatId>>,
+    /// The seats that were cancelled or paid for; none: the hold's.
+    pub(super) seats: Option<Vec<SeatId>>,
+    pub(super) fares: Fares,
     pub(super) due_at: Timestamp,
     pub(super) paid_at: Option<Timestamp>,
 }
 
 impl Refund {
-    /// The one that is due because of `event`.
-    pub(super) fn of(event: &Event) -> Option<Self> {
-        let (payment, unbooked, cancelled) = match event {
-            Event::RefundDue(due) => (&due.payment_reference, Some((due.hold, due.reason)), None),
-            Event::BookingCancelled(gone) => (&gone.payment_reference, None, Some(gone.freed.clone())),
-            _ => return None,
-        };
-        let (refund, payment_reference) = (event.refund()?, payment.clone());
-        Some(Self { refund, payment_reference, unbooked, cancelled, due_at: event.at(), paid_at: None })
+    /// The one that is due because of `entry`.
+    pub(super) fn of(entry: &Entry<'_>, due_at: Timestamp) -> Option<Self> {
+        let unbooked =
+            if let Cause::Unbooked(reason) = entry.cause { entry.hold.zip(Some(reason)) } else { None };
+        let (refund, payment_reference) = (entry.owed()?, entry.payment?.clone());
+        let seats = Some(entry.seats.to_vec()).filter(|seats| !seats.is_empty());
+        let fares = seats.as_ref().map_or_else(|| entry.fares.clone(), |seats| entry.fares.only(seats));
+        Some(Self { refund, payment_reference, unbooked, seats, fares, due_at, paid_at: None })
     }
 }
 
@@ -56,8 +58,10 @@ pub struct RefundView {
     pub payment_reference: PaymentReference,
     /// Of which showing.
     pub showing: ShowingId,
-    /// Those that were cancelled, or the hold's.
+    /// Those that were cancelled or paid for.
     pub seats: Vec<SeatId>,
+    /// What was paid for them.
+    pub fares: Fares,
     /// As of its hold.
     pub former_plan: Option<PlanName>,
     /// Since when; none in tables that are older than this field.

@@ -7,20 +7,14 @@ use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
 use usher_events::plan::{Plan, Showing};
-use usher_events::states::{HoldState, SeatState};
+use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
-use super::{BookingView, Change, CheckIn, HoldView, Refund, SeatStep, SettlementView, StaffAction};
-use crate::store::{Deadline, Located};
-
-/// What changes in a hold that is in the table already.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub(super) struct HoldPatch {
-    pub(super) state: Option<HoldState>,
-    pub(super) seats: Option<Vec<SeatId>>,
-    pub(super) expires_at: Option<Deadline>,
-}
+use super::{
+    BookingEdit, BookingView, Change, HoldEdit, HoldView, Refund, SeatStep, SettlementView, StaffAction,
+};
+use crate::store::Located;
 
 /// A showing's seats: how often its version rises, and each seat's last state
 /// with the rise that changed it.
@@ -50,13 +44,12 @@ pub(super) struct Rows {
     pub(super) showing_patches: BTreeMap<(OpeningId, ShowingId), Showing>,
     pub(super) seats: BTreeMap<(OpeningId, ShowingId), SeatRows>,
     pub(super) holds: HashMap<(OpeningId, HoldId), HoldView>,
-    pub(super) hold_patches: HashMap<(OpeningId, HoldId), HoldPatch>,
+    pub(super) hold_patches: HashMap<(OpeningId, HoldId), HoldEdit>,
     pub(super) bookings: HashMap<(OpeningId, BookingId), BookingView>,
-    pub(super) booking_seats: HashMap<(OpeningId, BookingId), Vec<SeatId>>,
+    pub(super) booking_edits: HashMap<(OpeningId, BookingId), Vec<BookingEdit>>,
     pub(super) settlements: Vec<(OpeningId, HoldId, PaymentReference, SettlementView)>,
     pub(super) operated: Vec<(OpeningId, Offset, StaffAction)>,
     pub(super) steps: Vec<StepRow>,
-    pub(super) check_ins: HashMap<(OpeningId, BookingId), Vec<CheckIn>>,
     pub(super) refunds: Vec<(OpeningId, Refund)>,
     pub(super) refunds_paid: Vec<(OpeningId, RefundId, Timestamp)>,
     /// Comes after all others.
@@ -105,38 +98,20 @@ impl Rows {
                 self.steps.push(StepRow { opening, showing, at, seats, step });
             }
             Change::Hold(hold) => drop(self.holds.insert((opening, hold.hold), hold)),
-            Change::HoldState(hold, state) => match self.holds.get_mut(&(opening.clone(), hold)) {
-                Some(known) => known.state = state,
-                None => self.patch(opening, hold).state = Some(state),
-            },
-            Change::HoldSeats(hold, seats) => match self.holds.get_mut(&(opening.clone(), hold)) {
-                Some(known) => known.seats = seats,
-                None => self.patch(opening, hold).seats = Some(seats),
-            },
-            Change::HoldDeadline(hold, deadline) => match self.holds.get_mut(&(opening.clone(), hold)) {
-                Some(known) => known.expires_at = deadline,
-                None => self.patch(opening, hold).expires_at = Some(deadline),
+            Change::HoldEdit(hold, edit) => match self.holds.get_mut(&(opening.clone(), hold)) {
+                Some(known) => edit.apply(known),
+                None => self.hold_patches.entry((opening, hold)).or_default().then(edit),
             },
             Change::Booking(booking) => drop(self.bookings.insert((opening, booking.booking), booking)),
-            Change::BookingSeats(booking, seats) => {
-                match self.bookings.get_mut(&(opening.clone(), booking)) {
-                    Some(known) => known.keep(seats),
-                    None => drop(self.booking_seats.insert((opening, booking), seats)),
-                }
+            Change::BookingEdit(booking, edit) => {
+                self.booking_edits.entry((opening, booking)).or_default().push(edit)
             }
             Change::Settlement(hold, payment, settlement) => {
                 self.settlements.push((opening, hold, payment, settlement));
-            }
-            Change::CheckIn(booking, check_in) => {
-                self.check_ins.entry((opening, booking)).or_default().push(check_in)
             }
             Change::Refund(refund) => self.refunds.push((opening, refund)),
             Change::RefundPaid(refund, paid_at) => self.refunds_paid.push((opening, refund, paid_at)),
             Change::Operated(act) => self.operated.push((opening, at.0, act)),
         }
-    }
-
-    fn patch(&mut self, opening: OpeningId, hold: HoldId) -> &mut HoldPatch {
-        self.hold_patches.entry((opening, hold)).or_default()
     }
 }

@@ -3,11 +3,9 @@
 use serde::{Deserialize, Serialize};
 use usher_events::event::Event;
 use usher_events::ids::{BookingId, Ticket};
+use usher_events::ledger::{Cause, Entry};
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
-
-use super::Change;
-use crate::store::Located;
 
 /// So much is told of a seat: the newest.
 pub const SEAT_STEPS_TOLD: usize = 100;
@@ -35,42 +33,21 @@ pub struct SeatStep {
     pub reason: Option<String>,
 }
 
-/// Whose each of an event's lists of seats is, for as many as it has.
-fn owners(event: &Event, lists: usize) -> Vec<Ticket> {
-    let mut owners = Vec::new();
-    match event {
-        Event::HoldsExpired(event) => owners.extend(event.holds.iter().map(|hold| hold.ticket)),
-        Event::VisitsEnded(event) => {
-            owners.extend(event.visits.iter().flat_map(|visit| visit.released.iter().map(|_| visit.ticket)));
-        }
-        of_one => of_one.tickets(|ticket| owners.resize(lists, *ticket)),
-    }
-    owners
-}
-
-/// What `located` changes in seats, in order.
-pub(super) fn changes(located: &Located) -> impl Iterator<Item = Change> {
-    let event = &*located.event;
-    let (booking, blocked) = match event {
-        Event::BookingConfirmed(event) => (Some(event.booking), None),
-        Event::BookingCancelled(event) => (Some(event.booking), None),
-        Event::BookingMoved(event) => (Some(event.booking), event.blocked.as_deref()),
-        Event::SeatsBlocked(event) => (None, Some(event.reason.as_str())),
-        _ => (None, None),
-    };
-    let (lists, (by, why)) = (event.seats(), located.by_and_why().unzip());
-    let mut owners = owners(event, lists.len()).into_iter();
-    lists.into_iter().map(move |(showing, seats, state)| {
-        let reason = blocked.filter(|_| state == SeatState::Blocked).or(why).filter(|said| !said.is_empty());
-        let step = SeatStep {
+impl SeatStep {
+    /// The step that an entry of `event` is, if it changes seats.
+    pub(super) fn of(entry: &Entry<'_>, event: &Event) -> Option<Self> {
+        let reason = match entry.cause {
+            Cause::Blocked(reason) | Cause::MovedFrom { blocked: Some(reason) } => Some(reason),
+            _ => entry.actor.and_then(|actor| actor.reason),
+        };
+        Some(Self {
+            state: entry.state()?,
             at: event.at(),
             what: event.kind().to_owned(),
-            state,
-            ticket: owners.next(),
-            booking,
-            by: by.map(ToOwned::to_owned),
+            ticket: entry.ticket,
+            booking: entry.booking,
+            by: entry.actor.map(|actor| actor.name.to_owned()),
             reason: reason.map(ToOwned::to_owned),
-        };
-        Change::Seats { showing: showing.clone(), seats: seats.to_vec(), step }
-    })
+        })
+    }
 }

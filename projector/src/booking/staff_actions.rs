@@ -4,8 +4,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use usher_events::event::{Event, PolicyChanged};
 use usher_events::ids::SeatId;
+use usher_events::ledger::{Cause, Entry};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
+use usher_events::{queue_events, sale_events, writer_events};
 
 use crate::store::Located;
 
@@ -53,18 +55,11 @@ fn detail(event: &Event) -> String {
         Event::PlanAdded(event) => event.name.to_string(),
         Event::ShowingAdded(event) => event.showing.showing.to_string(),
         Event::ShowingChanged(event) => {
-            let Showing { showing, title, starts_at, cancelled, .. } = &event.showing;
+            let Showing { showing, title, starts_at, cancelled, prices, .. } = &event.showing;
             let cancelled = if *cancelled { ", called off" } else { "" };
-            format!("{showing}: {title}, {starts_at}{cancelled}")
-        }
-        Event::SeatsBlocked(event) => {
-            format!("{}: {} ({})", event.showing, listed(&event.seats), event.reason)
-        }
-        Event::SeatsUnblocked(event) => format!("{}: {}", event.showing, listed(&event.seats)),
-        Event::BookingCancelled(event) => event.booking.to_string(),
-        Event::BookingMoved(event) => {
-            let blocked = event.blocked.as_ref().map(|why| format!(" ({why})")).unwrap_or_default();
-            format!("{}: {} → {}{blocked}", event.showing, listed(&event.left), listed(&event.taken))
+            let prices =
+                prices.category_prices.iter().map(|(category, price)| format!(", {category} {price}"));
+            format!("{showing}: {title}, {starts_at}{cancelled}{}", prices.collect::<String>())
         }
         Event::HallChanged(event) => format!("{}: {}", event.showing.showing, event.showing.plan),
         Event::HouseSeatsReleased(event) => {
@@ -77,37 +72,32 @@ fn detail(event: &Event) -> String {
                 .collect();
             format!("{}: {}", event.showing.showing, listed(&seats))
         }
-        Event::RefundPaid(event) => event.payment_reference.to_string(),
+        sale_events!() => usher_events::ledger::entries(event, None).iter().map(sale_detail).collect(),
         Event::OpeningScheduled(_)
-        | Event::CheckedIn(_)
         | Event::OpeningOpened(_)
         | Event::OpeningPaused(_)
         | Event::OpeningResumed(_)
         | Event::OpeningDrained(_)
         | Event::OpeningClosed(_)
-        | Event::RefusalsCounted(_)
-        | Event::VisitorJoined(_)
-        | Event::TicketMoved(_)
-        | Event::VisitorLeft(_)
-        | Event::LobbyClosed(_)
-        | Event::DrawHeld(_)
-        | Event::AdmissionsExpired(_)
-        | Event::VisitorsWentAway(_)
-        | Event::VisitorsReturned(_)
-        | Event::VisitorEntered(_)
-        | Event::VisitsEnded(_)
-        | Event::SeatsHeld(_)
-        | Event::HoldSwapped(_)
-        | Event::HoldExtended(_)
-        | Event::PaymentStarted(_)
-        | Event::PaymentEnded(_)
-        | Event::HoldReleased(_)
-        | Event::HoldsExpired(_)
-        | Event::BookingConfirmed(_)
-        | Event::RefundDue(_)
-        | Event::WriterClaimed(_)
-        | Event::KeysChanged(_)
-        | Event::WriterAlive(_) => String::new(),
+        | queue_events!()
+        | writer_events!() => String::new(),
+    }
+}
+
+fn sale_detail(entry: &Entry<'_>) -> String {
+    fn text(value: Option<impl ToString>) -> String {
+        value.map(|value| value.to_string()).unwrap_or_default()
+    }
+    let (showing, seats) = (text(entry.showing), listed(entry.seats));
+    match entry.cause {
+        Cause::Blocked(reason) => format!("{showing}: {seats} ({reason})"),
+        Cause::Unblocked => format!("{showing}: {seats}"),
+        Cause::MovedFrom { blocked: None } => format!("{showing}: {seats} → "),
+        Cause::MovedFrom { blocked: Some(reason) } => format!("{showing}: {seats} ({reason}) → "),
+        Cause::MovedTo => seats,
+        Cause::Cancelled | Cause::CodeReplaced | Cause::CheckInUndone(_) => text(entry.booking),
+        Cause::Refunded => text(entry.payment),
+        _ => String::new(),
     }
 }
 

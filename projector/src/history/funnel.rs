@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use usher_events::event::Event;
 use usher_events::ids::{ShowingId, Ticket};
+use usher_events::ledger::{self, Cause, Entry};
 use usher_events::time::Timestamp;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
 use crate::memory_store::cow_map::CowMap;
 
@@ -29,6 +31,15 @@ pub enum Stage {
 impl Stage {
     /// All, in order.
     pub const ALL: [Self; 5] = [Self::Joined, Self::Admitted, Self::Entered, Self::Held, Self::Booked];
+
+    /// The stage that a ledger entry proves.
+    pub(crate) fn of(entry: &Entry<'_>) -> Option<Self> {
+        match entry.cause {
+            Cause::Held => Some(Self::Held),
+            Cause::Booked { .. } => Some(Self::Booked),
+            _ => None,
+        }
+    }
 }
 
 /// How an opening went so far.
@@ -62,18 +73,26 @@ impl Tally {
             Event::TicketMoved(moved) => self.stages.insert(moved.to, self.stage(&moved.from)),
             Event::VisitorsAdmitted(_) => event.tickets(|ticket| self.reach(*ticket, Stage::Admitted)),
             Event::VisitorEntered(entered) => self.reach(entered.ticket, Stage::Entered),
-            Event::SeatsHeld(held) => self.reach(held.ticket, Stage::Held),
-            Event::BookingConfirmed(booked) => {
-                self.reach(booked.ticket, Stage::Booked);
-                self.minute(&booked.showing, booked.at).0 += booked.seats.len() as u64;
+            sale_events!() => {
+                ledger::entries(event, None).iter().for_each(|entry| self.count_sale(entry, event.at()))
             }
-            Event::BookingCancelled(gone) => self.minute(&gone.showing, gone.at).1 += gone.freed.len() as u64,
             Event::RefusalsCounted(refused) => {
                 for (reason, count) in &refused.by_reason {
                     *self.course.refusals.entry(reason.clone()).or_default() += count;
                 }
             }
-            _ => {}
+            queue_events!() | setup_events!() | writer_events!() => {}
+        }
+    }
+
+    fn count_sale(&mut self, entry: &Entry<'_>, at: Timestamp) {
+        if let Some((ticket, stage)) = entry.ticket.zip(Stage::of(entry)) {
+            self.reach(ticket, stage);
+        }
+        let (booked, cancelled) = entry.turnover();
+        if let Some(showing) = entry.showing.filter(|_| booked + cancelled > 0) {
+            let minute = self.minute(showing, at);
+            *minute = (minute.0 + booked as u64, minute.1 + cancelled as u64);
         }
     }
 

@@ -5,11 +5,15 @@ pub mod memory;
 #[cfg(feature = "servers")]
 pub mod postgres;
 
+use std::collections::BTreeMap;
+
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
-use usher_events::event::{Event, RefundReason, ReleasedHold, TicketState};
+use usher_events::event::{Event, RefundReason, TicketState};
 use usher_events::ids::{OpeningId, SeatId, ShowingId, Ticket};
+use usher_events::ledger::{self, Cause, Entry};
 use usher_events::time::Timestamp;
+use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::Partition;
 use usher_log::record::Offset;
 
@@ -82,18 +86,34 @@ impl Details {
         Self { until: Some(until), ..Self::default() }
     }
 
-    fn seats(showing: &ShowingId, seats: &[SeatId]) -> Self {
-        Self { seats: vec![Seats { showing: showing.clone(), seats: seats.to_vec() }], ..Self::default() }
-    }
-
-    fn released<'a>(holds: impl IntoIterator<Item = &'a ReleasedHold>) -> Vec<Seats> {
-        let seats = |hold: &ReleasedHold| Seats { showing: hold.showing.clone(), seats: hold.seats.clone() };
-        holds.into_iter().map(seats).collect()
+    /// Adds what a ledger entry says.
+    fn add(&mut self, entry: &Entry<'_>) {
+        let seats = if entry.cause == Cause::MovedTo { entry.remaining } else { entry.seats };
+        if let Some(showing) = entry.showing.filter(|_| !seats.is_empty() && !entry.is_first_half()) {
+            self.seats.push(Seats { showing: showing.clone(), seats: seats.to_vec() });
+        }
+        self.until = entry.deadline;
+        self.reference = entry.reference.map(ToOwned::to_owned);
+        match entry.cause {
+            Cause::Unbooked(reason) => self.refund = Some(reason),
+            Cause::CheckedIn(scan) | Cause::CheckInUndone(scan) => self.door = Some(scan.door.to_owned()),
+            _ => {}
+        }
     }
 }
 
 /// Calls `each` with what an event says of each ticket that it is about; each once.
 pub(crate) fn details(event: &Event, mut each: impl FnMut(&Ticket, Details)) {
+    let mut of_seats = BTreeMap::<Ticket, Details>::new();
+    for entry in ledger::entries(event, None) {
+        if let Some(ticket) = entry.ticket {
+            of_seats.entry(ticket).or_default().add(&entry);
+        }
+    }
+    let mut ends = |ticket: &Ticket, state| Details {
+        state: Some(state),
+        ..of_seats.remove(ticket).unwrap_or_default()
+    };
     match event {
         Event::VisitorJoined(event) => {
             let state = if event.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
@@ -103,10 +123,7 @@ pub(crate) fn details(event: &Event, mut each: impl FnMut(&Ticket, Details)) {
             each(&event.from, Details::becomes(TicketState::Left));
             each(&event.to, Details { number: event.number, ..Details::becomes(event.state) });
         }
-        Event::VisitorLeft(event) => {
-            let seats = Details::released(&event.released);
-            each(&event.ticket, Details { seats, ..Details::becomes(event.state) });
-        }
+        Event::VisitorLeft(event) => each(&event.ticket, ends(&event.ticket, event.state)),
         Event::VisitorsAdmitted(event) => {
             for admitted in &event.admitted {
                 let number = Some(admitted.number);
@@ -119,47 +136,13 @@ pub(crate) fn details(event: &Event, mut each: impl FnMut(&Ticket, Details)) {
         }
         Event::VisitorEntered(event) => each(&event.ticket, Details::until(event.leave_by)),
         Event::VisitsEnded(event) => {
-            for visit in &event.visits {
-                let seats = Details::released(&visit.released);
-                each(&visit.ticket, Details { seats, ..Details::becomes(visit.state) });
-            }
+            event.visits.iter().for_each(|visit| each(&visit.ticket, ends(&visit.ticket, visit.state)));
         }
-        Event::SeatsHeld(event) => {
-            let until = Some(event.expires_at);
-            each(&event.ticket, Details { until, ..Details::seats(&event.showing, &event.seats) });
+        Event::VisitorsWentAway(_) | Event::VisitorsReturned(_) => {
+            event.tickets(|ticket| each(ticket, Details::default()));
         }
-        Event::HoldSwapped(event) => {
-            let until = Some(event.expires_at);
-            each(&event.ticket, Details { until, ..Details::seats(&event.showing, &event.seats) });
-        }
-        Event::HoldExtended(event) => each(&event.ticket, Details::until(event.expires_at)),
-        Event::HoldReleased(event) => {
-            let seats = Details::released([&event.released]);
-            each(&event.ticket, Details { seats, ..Details::default() });
-        }
-        Event::HoldsExpired(event) => {
-            for (at, hold) in event.holds.iter().enumerate() {
-                // One visitor's holds may end together.
-                if event.holds[..at].iter().all(|before| before.ticket != hold.ticket) {
-                    let own = event.holds[at..].iter().filter(|other| other.ticket == hold.ticket);
-                    let seats = Details::released(own.map(|hold| &hold.released));
-                    each(&hold.ticket, Details { seats, ..Details::default() });
-                }
-            }
-        }
-        Event::BookingConfirmed(event) => {
-            let reference = event.reference.clone();
-            each(&event.ticket, Details { reference, ..Details::seats(&event.showing, &event.seats) });
-        }
-        Event::BookingCancelled(event) => each(&event.ticket, Details::seats(&event.showing, &event.freed)),
-        Event::RefundDue(event) => {
-            each(&event.ticket, Details { refund: Some(event.reason), ..Details::default() });
-        }
-        Event::BookingMoved(event) => each(&event.ticket, Details::seats(&event.showing, &event.seats)),
-        Event::CheckedIn(event) => {
-            each(&event.ticket, Details { door: Some(event.door.clone()), ..Details::default() });
-        }
-        other => other.tickets(|ticket| each(ticket, Details::default())),
+        sale_events!() => of_seats.into_iter().for_each(|(ticket, details)| each(&ticket, details)),
+        Event::LobbyClosed(_) | Event::DrawHeld(_) | setup_events!() | writer_events!() => {}
     }
 }
 

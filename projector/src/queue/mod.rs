@@ -72,6 +72,8 @@ pub struct OpeningStatus {
     pub title: String,
     /// The same in other languages.
     pub titles: Titles,
+    /// The URL of its poster.
+    pub poster: Option<String>,
     /// Where it stands.
     pub state: OpeningState,
     /// When it opens.

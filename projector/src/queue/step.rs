@@ -6,6 +6,7 @@ use usher_events::plan::Titles;
 use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
+use usher_events::{sale_events, writer_events};
 
 use super::{DrawView, OpeningStatus, Touched, bucket, flow};
 use crate::store::{Deadline, Located};
@@ -39,6 +40,8 @@ pub enum StatusPatch {
         title: String,
         /// The same in other languages.
         titles: Titles,
+        /// The URL of its poster.
+        poster: Option<String>,
         /// When it opens.
         opens_at: Timestamp,
         /// When it drains by itself.
@@ -132,6 +135,7 @@ impl QueueStep {
             Event::OpeningRescheduled(event) => status(StatusPatch::Rescheduled {
                 title: event.title.clone(),
                 titles: event.titles.clone(),
+                poster: event.poster.clone(),
                 opens_at: event.opens_at,
                 drains_at: event.drains_at,
                 closes_at: event.closes_at,
@@ -216,25 +220,10 @@ impl QueueStep {
             Event::PlanAdded(_)
             | Event::ShowingAdded(_)
             | Event::ShowingChanged(_)
-            | Event::SeatsBlocked(_)
-            | Event::SeatsUnblocked(_)
-            | Event::RefusalsCounted(_)
-            | Event::HoldSwapped(_)
-            | Event::PaymentStarted(_)
-            | Event::PaymentEnded(_)
-            | Event::HoldReleased(_)
-            | Event::HoldsExpired(_)
-            | Event::BookingConfirmed(_)
-            | Event::BookingCancelled(_)
-            | Event::RefundDue(_)
-            | Event::RefundPaid(_)
-            | Event::BookingMoved(_)
-            | Event::CheckedIn(_)
             | Event::HallChanged(_)
             | Event::HouseSeatsReleased(_)
-            | Event::WriterClaimed(_)
-            | Event::KeysChanged(_)
-            | Event::WriterAlive(_) => None,
+            | sale_events!()
+            | writer_events!() => None,
         }
     }
 }
@@ -244,8 +233,8 @@ impl OpeningStatus {
     pub(super) fn patch(&mut self, patch: StatusPatch) -> Result<(), String> {
         match patch {
             StatusPatch::Scheduled(_) => return Err("the opening was scheduled before".to_owned()),
-            StatusPatch::Rescheduled { title, titles, opens_at, drains_at, closes_at } => {
-                (self.title, self.titles) = (title, titles);
+            StatusPatch::Rescheduled { title, titles, poster, opens_at, drains_at, closes_at } => {
+                (self.title, self.titles, self.poster) = (title, titles, poster);
                 (self.opens_at, self.drains_at, self.closes_at) = (opens_at, drains_at, closes_at);
             }
             StatusPatch::Policy(policy) => self.policy = *policy,
@@ -280,6 +269,7 @@ fn scheduled(event: &OpeningScheduled) -> StatusPatch {
     StatusPatch::Scheduled(Box::new(OpeningStatus {
         title: event.title.clone(),
         titles: event.titles.clone(),
+        poster: event.poster.clone(),
         opens_at: event.opens_at,
         drains_at: event.drains_at,
         closes_at: event.closes_at,

@@ -19,7 +19,7 @@ use usher_events::time::Timestamp;
 use usher_reach::trust;
 
 use super::message::Message;
-use super::naming;
+use super::naming::{self, Naming};
 use super::outbox::{Failure, Line, Outbox, OutboxError, in_time};
 use super::receiver::Receiver;
 use crate::booking::SeatNames;
@@ -80,7 +80,7 @@ pub struct Dispatcher {
     index: usize,
     policy: RetryPolicy,
     /// Who knows what people call seats.
-    names: Option<Arc<SeatNames>>,
+    names: Option<Naming>,
     client: Client<HttpsConnector<HttpConnector>, Full<Bytes>>,
     /// Whether the last attempt failed, so that an outage is told once.
     is_away: AtomicBool,
@@ -140,7 +140,7 @@ impl Dispatcher {
     /// The same, with what people call the seats that it tells of.
     #[must_use]
     pub fn naming(self, names: &Arc<SeatNames>) -> Self {
-        Self { names: Some(Arc::clone(names)), ..self }
+        Self { names: Some(Naming::new(names)), ..self }
     }
 
     fn receiver(&self) -> &Receiver {
@@ -204,9 +204,7 @@ impl Dispatcher {
                 break;
             }
             if let Some(names) = &self.names {
-                let Some(body) =
-                    naming::named(names, &line.opening, &message, self.policy.names_within).await
-                else {
+                let Some(body) = names.body(&line.opening, &message, self.policy.names_within).await else {
                     tokio::time::sleep(naming::ASK_AGAIN).await;
                     break;
                 };

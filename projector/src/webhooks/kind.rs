@@ -8,7 +8,7 @@ pub enum Kind {
     /// A visitor holds seats, or holds others instead.
     #[serde(rename = "seats.held")]
     SeatsHeld,
-    /// A hold lasts longer.
+    /// A hold has a new deadline.
     #[serde(rename = "hold.extended")]
     HoldExtended,
     /// A visitor gave a hold back, or left.
@@ -35,6 +35,9 @@ pub enum Kind {
     /// Money has gone back, and must not go back again.
     #[serde(rename = "refund.paid")]
     RefundPaid,
+    /// A booking has a new reference and door code.
+    #[serde(rename = "booking.code_replaced")]
+    CodeReplaced,
 }
 
 impl Kind {
@@ -51,6 +54,7 @@ impl Kind {
             Self::ShowingChanged => "showing.changed",
             Self::BookingMoved => "booking.moved",
             Self::RefundPaid => "refund.paid",
+            Self::CodeReplaced => "booking.code_replaced",
         }
     }
 }

@@ -3,13 +3,15 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
-use usher_events::event::{Event, HallChanged, ReleasedHold, ShowingChanged};
-use usher_events::ids::{OpeningId, Ticket};
+use usher_events::event::{Event, HallChanged, ShowingChanged};
+use usher_events::ids::{OpeningId, SeatId};
+use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::Showing;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 
 use super::kind::Kind;
+use super::naming;
 use super::receiver::Receiver;
 use crate::store::Located;
 
@@ -106,140 +108,85 @@ fn token(subject: &str, at: Timestamp) -> String {
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-fn freed(kind: Kind, ticket: Ticket, hold: &ReleasedHold) -> (Kind, String, Value) {
-    let data = json!({
-        "showing": hold.showing, "hold": hold.hold, "ticket": ticket, "seats": hold.seats,
-    });
-    (kind, format!("holds/{}", hold.hold), data)
-}
-
 /// Kind, subject and data of everything that an event says of holds, bookings and
 /// showings.
 fn told(event: &Event) -> Vec<(Kind, String, Value)> {
-    match event {
-        Event::SeatsHeld(event) => {
-            let data = json!({
-                "showing": event.showing, "hold": event.hold, "ticket": event.ticket, "seats": event.seats,
-                "expires_at": event.expires_at.to_rfc3339(),
-            });
-            vec![(Kind::SeatsHeld, format!("holds/{}", event.hold), data)]
-        }
-        Event::HoldSwapped(event) => {
-            let data = json!({
-                "showing": event.showing, "hold": event.hold, "ticket": event.ticket, "seats": event.seats,
-                "freed": event.freed, "expires_at": event.expires_at.to_rfc3339(),
-            });
-            vec![(Kind::SeatsHeld, format!("holds/{}", event.hold), data)]
-        }
-        Event::HoldExtended(event) => {
-            let data = json!({
-                "hold": event.hold, "ticket": event.ticket, "expires_at": event.expires_at.to_rfc3339(),
-            });
-            vec![(Kind::HoldExtended, format!("holds/{}", event.hold), data)]
-        }
-        Event::HoldReleased(event) => vec![freed(Kind::HoldReleased, event.ticket, &event.released)],
-        Event::VisitorLeft(event) => {
-            event.released.iter().map(|hold| freed(Kind::HoldReleased, event.ticket, hold)).collect()
-        }
-        Event::VisitsEnded(event) => {
-            let holds = event.visits.iter().flat_map(|visit| {
-                visit.released.iter().map(|hold| freed(Kind::HoldReleased, visit.ticket, hold))
-            });
-            holds.collect()
-        }
-        Event::HoldsExpired(event) => {
-            event.holds.iter().map(|hold| freed(Kind::HoldExpired, hold.ticket, &hold.released)).collect()
-        }
-        event => settled(event).into_iter().collect(),
+    if let Event::ShowingChanged(ShowingChanged { showing, .. })
+    | Event::HallChanged(HallChanged { showing, .. }) = event
+    {
+        let Showing {
+            showing,
+            title,
+            titles,
+            starts_at,
+            time_zone,
+            cancelled,
+            plan,
+            ends_at,
+            venue,
+            region,
+            prices,
+            ..
+        } = showing;
+        let data = json!({
+            "showing": showing, "title": title, "titles": titles, "starts_at": starts_at.to_rfc3339(),
+            "time_zone": time_zone, "cancelled": cancelled, "plan": plan,
+            "ends_at": ends_at.map(Timestamp::to_rfc3339), "venue": venue, "region": region, "prices": prices,
+        });
+        return vec![(Kind::ShowingChanged, format!("showings/{showing}"), data)];
     }
+    let entries = ledger::entries(event, None);
+    let vacated = entries.first().map_or(&[][..], |first| first.seats);
+    entries.iter().filter_map(|entry| of_entry(entry, vacated)).collect()
 }
 
-fn settled(event: &Event) -> Option<(Kind, String, Value)> {
-    let refund = event.refund();
-    match event {
-        Event::BookingConfirmed(event) => {
-            let data = json!({
-                "showing": event.showing, "booking": event.booking, "reference": event.reference,
-                "hold": event.hold, "ticket": event.ticket, "seats": event.seats,
-                "payment_reference": event.payment_reference, "late": event.late,
-            });
-            Some((Kind::BookingConfirmed, format!("bookings/{}", event.booking), data))
+/// `vacated` are the seats that a swap or a move gave up.
+fn of_entry(entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(Kind, String, Value)> {
+    let Entry { seats, remaining, reference, refund, .. } = entry;
+    let (kind, mut data) = match entry.cause {
+        Cause::Held => (Kind::SeatsHeld, json!({"seats": seats})),
+        Cause::Swapped => (Kind::SeatsHeld, json!({"seats": seats, "freed": vacated})),
+        Cause::Extended => (Kind::HoldExtended, json!({})),
+        Cause::PaymentStarted | Cause::PaymentEnded => {
+            entry.deadline.map(|_| (Kind::HoldExtended, json!({})))?
         }
-        Event::BookingCancelled(event) => {
-            let data = json!({
-                "showing": event.showing, "booking": event.booking, "ticket": event.ticket,
-                "payment_reference": event.payment_reference,
-                "freed": event.freed, "remaining": event.remaining, "refund": refund,
-            });
-            Some((Kind::BookingCancelled, format!("bookings/{}", event.booking), data))
+        Cause::Released => (Kind::HoldReleased, json!({"seats": seats})),
+        Cause::Expired => (Kind::HoldExpired, json!({"seats": seats})),
+        Cause::Booked { late } => {
+            (Kind::BookingConfirmed, json!({"seats": seats, "reference": reference, "late": late}))
         }
-        Event::RefundDue(event) => {
-            let data = json!({
-                "booking": event.booking, "hold": event.hold, "ticket": event.ticket,
-                "payment_reference": event.payment_reference, "reason": event.reason, "refund": refund,
-            });
-            Some((Kind::RefundDue, format!("bookings/{}", event.booking), data))
+        Cause::Cancelled => {
+            (Kind::BookingCancelled, json!({"freed": seats, "remaining": remaining, "refund": refund}))
         }
-        Event::BookingMoved(event) => {
-            let data = json!({
-                "showing": event.showing, "booking": event.booking, "ticket": event.ticket,
-                "payment_reference": event.payment_reference,
-                "seats": event.seats, "left": event.left, "taken": event.taken,
-            });
-            Some((Kind::BookingMoved, format!("bookings/{}", event.booking), data))
+        Cause::MovedTo => (Kind::BookingMoved, json!({"seats": remaining, "left": vacated, "taken": seats})),
+        Cause::Unbooked(reason) if seats.is_empty() => {
+            (Kind::RefundDue, json!({"reason": reason, "refund": refund}))
         }
-        Event::RefundPaid(event) => {
-            let data = json!({
-                "refund": event.refund, "booking": event.refund.booking, "ticket": event.ticket,
-                "payment_reference": event.payment_reference,
-            });
-            Some((Kind::RefundPaid, format!("bookings/{}", event.refund.booking), data))
+        Cause::Unbooked(reason) => {
+            (Kind::RefundDue, json!({"reason": reason, "refund": refund, "seats": seats}))
         }
-        Event::ShowingChanged(ShowingChanged { showing, .. })
-        | Event::HallChanged(HallChanged { showing, .. }) => {
-            let Showing { showing, title, titles, starts_at, time_zone, cancelled, plan, .. } = showing;
-            let data = json!({
-                "showing": showing, "title": title, "titles": titles, "starts_at": starts_at.to_rfc3339(),
-                "time_zone": time_zone, "cancelled": cancelled, "plan": plan,
-            });
-            Some((Kind::ShowingChanged, format!("showings/{showing}"), data))
-        }
-        Event::OpeningScheduled(_)
-        | Event::OpeningRescheduled(_)
-        | Event::PlanAdded(_)
-        | Event::ShowingAdded(_)
-        | Event::HouseSeatsReleased(_)
-        | Event::CheckedIn(_)
-        | Event::SeatsBlocked(_)
-        | Event::SeatsUnblocked(_)
-        | Event::PolicyChanged(_)
-        | Event::MessageChanged(_)
-        | Event::OpeningOpened(_)
-        | Event::OpeningPaused(_)
-        | Event::OpeningResumed(_)
-        | Event::OpeningDrained(_)
-        | Event::OpeningClosed(_)
-        | Event::RefusalsCounted(_)
-        | Event::VisitorJoined(_)
-        | Event::TicketMoved(_)
-        | Event::VisitorLeft(_)
-        | Event::LobbyClosed(_)
-        | Event::DrawHeld(_)
-        | Event::VisitorsAdmitted(_)
-        | Event::AdmissionsExpired(_)
-        | Event::VisitorsWentAway(_)
-        | Event::VisitorsReturned(_)
-        | Event::VisitorEntered(_)
-        | Event::VisitsEnded(_)
-        | Event::SeatsHeld(_)
-        | Event::HoldSwapped(_)
-        | Event::HoldExtended(_)
-        | Event::PaymentStarted(_)
-        | Event::PaymentEnded(_)
-        | Event::HoldReleased(_)
-        | Event::HoldsExpired(_)
-        | Event::WriterClaimed(_)
-        | Event::KeysChanged(_)
-        | Event::WriterAlive(_) => None,
-    }
+        Cause::Refunded => (Kind::RefundPaid, json!({"refund": refund})),
+        Cause::CodeReplaced => (Kind::CodeReplaced, json!({"reference": reference})),
+        Cause::Blocked(_)
+        | Cause::Unblocked
+        | Cause::SwappedOut
+        | Cause::MovedFrom { .. }
+        | Cause::CheckedIn(_)
+        | Cause::CheckInUndone(_) => return None,
+    };
+    let common = [
+        ("showing", json!(entry.showing)),
+        ("hold", json!(entry.hold)),
+        ("booking", json!(entry.booking)),
+        ("ticket", json!(entry.ticket)),
+        ("payment_reference", json!(entry.payment)),
+        ("expires_at", json!(entry.deadline.map(Timestamp::to_rfc3339))),
+        (naming::FARES, json!(Some(entry.fares).filter(|fares| !fares.is_empty()))),
+    ];
+    common.into_iter().filter(|(_, value)| !value.is_null()).for_each(|(field, value)| data[field] = value);
+    let subject = match entry.booking {
+        Some(booking) => format!("bookings/{booking}"),
+        None => format!("holds/{}", entry.hold?),
+    };
+    Some((kind, subject, data))
 }

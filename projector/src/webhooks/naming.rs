@@ -1,48 +1,135 @@
-//! What people call the seats that a message tells of. A message is written with
-//! their ids alone, as the log has them; their names are added when it is sent.
+//! The labels and prices of the seats that a message tells of, and the amounts. A message is written with seat ids
+//! and fares alone, as the log has them; the rest comes from the plan when it is sent.
 
+use std::sync::Arc;
 use std::time::Duration;
 
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use usher_events::ids::{OpeningId, SeatId, ShowingId};
+use usher_events::ids::{OpeningId, SeatId};
+use usher_events::ledger;
+use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 
+use super::kind::Kind;
 use super::message::Message;
-use crate::booking::SeatNames;
+use crate::booking::{HoldView, NamedHall, SeatNames};
+use crate::store::{AsOf, ViewError};
 
 /// Where messages have seats.
 const SEATS: [&str; 4] = ["seats", "freed", "remaining", "left"];
+/// Where a stored message has its fares. Receivers get them in `places`.
+pub(super) const FARES: &str = "fares";
 
 /// How long to leave the views alone when they do not know yet.
 pub(super) const ASK_AGAIN: Duration = Duration::from_millis(20);
-/// How long a message waits for views that know its showing, and are only behind.
+/// How long a message without money waits for views that know its showing, and are only behind.
 const BEHIND_FOR: Duration = Duration::from_secs(5);
 
-/// The message's body with `data.places`; none: it is not known yet, ask again. The
-/// views that know them may be behind, or be filled anew: a message that is older
-/// than `patience` goes with what they know, or without.
-pub(super) async fn named(
-    names: &SeatNames,
-    opening: &OpeningId,
-    message: &Message,
-    patience: Duration,
-) -> Option<String> {
-    let whole = || Some(message.body.clone());
-    let Ok(mut body) = serde_json::from_str::<Value>(&message.body) else { return whole() };
-    let data = &body["data"];
-    let listed = SEATS.iter().filter_map(|field| data[*field].as_array()).flatten();
-    let seats: Vec<SeatId> = listed.filter_map(|seat| SeatId::new(seat.as_str()?).ok()).collect();
-    let showing = data["showing"].as_str().and_then(|showing| ShowingId::new(showing).ok());
-    let Some(showing) = showing.filter(|_| !seats.is_empty()) else { return whole() };
-    let found = names.places(opening, &showing, &seats).await.ok();
-    // A view that is behind the message may still have the showing in another hall.
-    let is_sure = found.as_ref().is_some_and(|found| found.position > message.order.offset);
-    let places = found.and_then(|found| found.value);
-    let patience = if places.is_some() { patience.min(BEHIND_FOR) } else { patience };
-    if !is_sure && Timestamp::now() < message.since + patience {
-        return None;
+/// Completes messages from the booking view.
+#[derive(Clone)]
+pub(super) struct Naming {
+    names: Arc<SeatNames>,
+    /// After a restart the views need time to catch up, however old a message is.
+    started: Timestamp,
+}
+
+/// The hall that a message's seats are in, and its hold if the message does not say enough.
+type Context = Option<(Arc<NamedHall>, Option<HoldView>)>;
+
+fn field<T: DeserializeOwned>(data: &Value, name: &str) -> Option<T> {
+    T::deserialize(data.get(name)?).ok()
+}
+
+impl Naming {
+    pub(super) fn new(names: &Arc<SeatNames>) -> Self {
+        Self { names: Arc::clone(names), started: Timestamp::now() }
     }
-    let Some(places) = places else { return whole() };
-    body["data"]["places"] = json!(places);
-    Some(body.to_string())
+
+    /// The message's body with `places` and `amount`; none: they are not known yet, ask again. The views may be
+    /// behind, or be rebuilt: after `patience` a message goes with what they know, or without.
+    pub(super) async fn body(
+        &self,
+        opening: &OpeningId,
+        message: &Message,
+        patience: Duration,
+    ) -> Option<String> {
+        let is_about_seats = !matches!(
+            message.kind,
+            Kind::HoldExtended | Kind::ShowingChanged | Kind::RefundPaid | Kind::CodeReplaced
+        );
+        let body = serde_json::from_str::<Value>(&message.body).ok().filter(|_| is_about_seats);
+        let Some(mut body) = body else { return Some(message.body.clone()) };
+        let found = self.context(opening, message.kind, &body["data"]).await.ok();
+        // A view that is behind the message may still have the showing in another hall.
+        let is_sure = found.as_ref().is_some_and(|found| found.position > message.order.offset);
+        let context = found.and_then(|found| found.value);
+        let is_refund = !body["data"]["refund"].is_null();
+        let until = match (is_refund, &context) {
+            (true, _) => message.since.max(self.started) + patience,
+            (false, Some(_)) => message.since + patience.min(BEHIND_FOR),
+            (false, None) => message.since + patience,
+        };
+        if !is_sure && Timestamp::now() < until {
+            return None;
+        }
+        let data = &mut body["data"];
+        let fares = field(data, FARES).unwrap_or_default();
+        data.as_object_mut().map(|fields| fields.remove(FARES));
+        // An amount from a view that is behind could be wrong.
+        if let Some((hall, hold)) = context.filter(|_| is_sure || !is_refund) {
+            complete(data, message.kind, &hall, hold, fares);
+        }
+        Some(body.to_string())
+    }
+
+    async fn context(
+        &self,
+        opening: &OpeningId,
+        kind: Kind,
+        data: &Value,
+    ) -> Result<AsOf<Context>, ViewError> {
+        let needs_hold = matches!(kind, Kind::RefundDue | Kind::HoldReleased | Kind::HoldExpired);
+        let found = match field(data, "hold").filter(|_| needs_hold) {
+            Some(hold) => Some(self.names.hold(opening, hold).await?),
+            None => None,
+        };
+        let hold = found.as_ref().and_then(|found| found.value.clone());
+        let showing = hold.as_ref().map(|hold| hold.showing.clone()).or_else(|| field(data, "showing"));
+        let Some(showing) = showing else {
+            let position = found.map_or(0, |found| found.position);
+            return Ok(AsOf { position, takeover: None, value: None });
+        };
+        let mut hall = self.names.hall_of(opening, &showing).await?;
+        if let Some(plan) = hold.as_ref().and_then(|hold| hold.former_plan.as_ref()) {
+            hall.value = Some(self.names.hall(opening, plan).await?);
+        }
+        hall.position = found.map_or(hall.position, |found| found.position.min(hall.position));
+        Ok(hall.map(|hall| hall.map(|hall| (hall, hold))))
+    }
+}
+
+fn complete(data: &mut Value, kind: Kind, hall: &NamedHall, hold: Option<HoldView>, mut fares: Fares) {
+    match hold {
+        Some(hold) if kind == Kind::RefundDue => {
+            let (listed, seats): (Vec<SeatId>, _);
+            listed = field(data, "seats").unwrap_or_default();
+            (seats, fares) = ledger::refunded(field(data, "reason"), &listed, &fares, &hold.seats);
+            (data["showing"], data["seats"]) = (json!(hold.showing), json!(seats));
+        }
+        Some(hold) => fares = hold.fares,
+        None => {}
+    }
+    let listed = |name| field::<Vec<SeatId>>(data, name).unwrap_or_default();
+    let places = fares.priced(hall.places(&SEATS.into_iter().flat_map(listed).collect::<Vec<_>>()));
+    let amount = match kind {
+        Kind::BookingConfirmed | Kind::RefundDue => Some(hall.total(&listed("seats"), &fares)),
+        Kind::BookingCancelled if data["refund"].is_null() => Some(None),
+        Kind::BookingCancelled => Some(hall.total(&listed("freed"), &fares)),
+        _ => None,
+    };
+    data["places"] = json!(places);
+    if let Some(amount) = amount {
+        data["amount"] = json!(amount);
+    }
 }

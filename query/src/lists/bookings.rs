@@ -1,7 +1,7 @@
 //! Who sits where, and who came in.
 
 use serde::{Deserialize, Serialize};
-use usher_events::ids::{BookingId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket};
+use usher_events::ids::{BookingId, CheckInId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket};
 use usher_events::reference::{BookingReference, InvalidReference};
 use usher_events::states::BookingState;
 use usher_events::time::{Timestamp, rfc3339};
@@ -66,15 +66,31 @@ pub(crate) struct ListedBooking {
     #[serde(with = "rfc3339::option")]
     #[schema(value_type = Option<String>, format = DateTime, required = true, example = "2026-03-01T11:15:00Z")]
     booked_at: Option<Timestamp>,
-    /// More than one entry means a duplicate check-in.
+    /// A seat in more than one entry was checked in twice.
     check_ins: Vec<CameInDocument>,
+    /// References from before its code was replaced, if any. Doors must refuse them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false, example = json!(["C4R-7TWE"]))]
+    former_references: Vec<String>,
 }
 
 impl ListedBooking {
     fn new(view: BookingView, seated: Seated) -> Self {
         let BookingView { booking, reference, state, payment_reference, ticket, late, booked_at, .. } = view;
+        let former_references = view.former_references;
         let check_ins = view.check_ins.into_iter().map(Into::into).collect();
-        Self { booking, reference, state, seated, payment_reference, ticket, late, booked_at, check_ins }
+        Self {
+            booking,
+            reference,
+            state,
+            seated,
+            payment_reference,
+            ticket,
+            late,
+            booked_at,
+            check_ins,
+            former_references,
+        }
     }
 
     /// A door without network may tell the earlier one later.
@@ -91,11 +107,18 @@ pub(crate) struct CameInDocument {
     at: Timestamp,
     #[schema(example = "door-1")]
     door: String,
+    /// Its id, with which it can be undone. Missing if the view predates this field.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<uuid::Uuid>)]
+    check_in: Option<CheckInId>,
+    /// The seats that came in; empty for the whole booking.
+    #[schema(value_type = Vec<String>, example = json!(["G7"]))]
+    seats: Vec<SeatId>,
 }
 
 impl From<CheckIn> for CameInDocument {
-    fn from(CheckIn { at, door }: CheckIn) -> Self {
-        Self { at, door }
+    fn from(CheckIn { at, door, check_in, seats }: CheckIn) -> Self {
+        Self { at, door, check_in, seats }
     }
 }
 
@@ -137,6 +160,7 @@ impl List for Bookings {
         ("check_ins", |row, _| cell(&row.check_ins.len())),
         ("checked_in_at", |row, _| time(row.first_in().map(|first| first.at))),
         ("door", |row, _| cell(&row.first_in().map(|first| &first.door))),
+        ("ticket_types", |row, _| row.seated.ticket_types()),
     ];
 
     async fn read(
@@ -154,7 +178,14 @@ impl List for Bookings {
             checked_in: self.checked_in,
         };
         let found = state.bookings.bookings(opening, state.partition_of(opening), &asked, paging).await?;
-        state.seated(opening, found, |view| (&view.showing, &view.seats, None), ListedBooking::new).await
+        state
+            .seated(
+                opening,
+                found,
+                |view| (&view.showing, &view.seats, &view.fares, None),
+                ListedBooking::new,
+            )
+            .await
     }
 
     fn id(row: &ListedBooking) -> BookingId {

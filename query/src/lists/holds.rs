@@ -48,6 +48,10 @@ pub(crate) struct ListedHold {
     #[serde(with = "rfc3339")]
     #[schema(value_type = String, format = DateTime, example = "2026-03-01T11:15:00Z")]
     expires_at: Timestamp,
+    /// Present while a slow payment keeps the hold beyond the visit.
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T11:00:00Z")]
+    pay_by: Option<Timestamp>,
     /// The resulting booking.
     #[schema(value_type = Option<uuid::Uuid>, required = true, example = json!(null))]
     booking: Option<BookingId>,
@@ -80,6 +84,7 @@ impl List for Holds {
         ("ticket", |row, _| cell(&row.ticket)),
         ("hold", |row, _| cell(&row.hold)),
         ("booking", |row, _| cell(&row.booking)),
+        ("ticket_types", |row, _| row.seated.ticket_types()),
     ];
 
     async fn read(
@@ -93,11 +98,17 @@ impl List for Holds {
         let found = state.bookings.holds(opening, state.partition_of(opening), &asked, paging).await?;
         let takeover = found.takeover;
         let row = |view: HoldView, seated| {
-            let HoldView { hold, state, ticket, expires_at, booking, .. } = view;
-            ListedHold { hold, state, ticket, seated, expires_at: expires_at.falls(takeover), booking }
+            let HoldView { hold, state, ticket, booking, .. } = view;
+            let (expires_at, pay_by) = (view.deadline(takeover), view.pay_by(takeover));
+            ListedHold { hold, state, ticket, seated, expires_at, pay_by, booking }
         };
         state
-            .seated(opening, found, |view| (&view.showing, &view.seats, view.former_plan.as_ref()), row)
+            .seated(
+                opening,
+                found,
+                |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),
+                row,
+            )
             .await
     }
 

@@ -1,7 +1,6 @@
 //! Which money must go back, and which has.
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::RefundReason;
 use usher_events::ids::{BookingId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_projector::booking::{About, RefundState, RefundView, RefundsAsked};
@@ -71,11 +70,7 @@ pub(crate) struct ListedRefund {
 }
 
 impl ListedRefund {
-    fn new(view: RefundView, mut seated: Seated) -> Self {
-        // Which seats were paid for then only the shop knows.
-        if view.reason == Some(RefundReason::OtherSeats) {
-            seated.amount = None;
-        }
+    fn new(view: RefundView, seated: Seated) -> Self {
         let (state, booking) = (view.state(), view.refund.booking);
         let reason = view.reason.as_ref().map_or_else(|| "cancelled".to_owned(), cell);
         let RefundView { refund, reference, ticket, payment_reference, due_at, paid_at, .. } = view;
@@ -114,7 +109,12 @@ impl List for Refunds {
         let found = state.bookings.refunds(opening, state.partition_of(opening), &asked, paging).await?;
         let row = ListedRefund::new;
         state
-            .seated(opening, found, |view| (&view.showing, &view.seats, view.former_plan.as_ref()), row)
+            .seated(
+                opening,
+                found,
+                |view| (&view.showing, &view.seats, &view.fares, view.former_plan.as_ref()),
+                row,
+            )
             .await
     }
 

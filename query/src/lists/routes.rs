@@ -58,9 +58,10 @@ macro_rules! endpoint {
             params(("opening" = String, Path), $List, ListParams),
             responses(
                 (status = 200, description = "Current state, ordered by id",
-                 content(($Document = "application/json"), (String = "text/csv"))),
+                 content(($Document = "application/json"), (String = "text/csv"),
+                         (String = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"))),
                 (status = 403, description = "Problem `forbidden`"),
-                (status = 422, description = "Problem `invalid`: the page size is out of range")
+                (status = 422, description = "Problem `invalid`: the page size is out of range, or the list is too long for xlsx")
             )
         )]
         async fn $name(

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use serde::Serialize;
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Money, SeatLabel};
+use usher_events::prices::Fares;
 use usher_projector::page::Page;
 use usher_projector::store::AsOf;
 use utoipa::ToSchema;
@@ -22,25 +23,21 @@ pub(crate) struct Seated {
     pub(super) title: String,
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
-    /// Each seat's label and price.
+    /// Each seat's label, ticket type and price.
     places: Vec<SeatLabel>,
-    /// Sum of the seats' list prices; null if they have no prices or use several currencies.
+    /// Sum of the seats' prices; null if they are unknown.
     #[schema(required = true)]
     pub(super) amount: Option<Money>,
-}
-
-fn sum(places: &[SeatLabel]) -> Option<Money> {
-    let mut prices = places.iter().filter_map(|place| place.price.as_ref());
-    let first = prices.next()?.clone();
-    prices.try_fold(first, |sum, price| {
-        (sum.currency == price.currency)
-            .then(|| Money { amount: sum.amount.saturating_add(price.amount), ..sum })
-    })
 }
 
 impl Seated {
     pub(super) fn names(&self) -> String {
         self.places.iter().map(SeatLabel::text).collect::<Vec<_>>().join(", ")
+    }
+
+    /// In the order of the seats.
+    pub(super) fn ticket_types(&self) -> String {
+        self.places.iter().filter_map(|place| place.ticket_type.as_deref()).collect::<Vec<_>>().join(", ")
     }
 
     pub(super) fn number(&self, decimal: Decimal) -> String {
@@ -52,8 +49,8 @@ impl Seated {
     }
 }
 
-/// A showing, seats of it, and their plan if that is not the showing's any more.
-type SeatsOf<View> = fn(&View) -> (&ShowingId, &[SeatId], Option<&PlanName>);
+/// A showing, seats of it, their fares, and their plan if that is not the showing's any more.
+type SeatsOf<View> = fn(&View) -> (&ShowingId, &[SeatId], &Fares, Option<&PlanName>);
 
 impl QueryState {
     /// A page of a view as rows, each with what its seats are called.
@@ -68,20 +65,17 @@ impl QueryState {
         let showings: HashMap<_, _> = showings.iter().map(|shown| (&shown.showing, shown)).collect();
         let mut rows = Vec::with_capacity(found.value.rows.len());
         for view in std::mem::take(&mut found.value.rows) {
-            let (showing, seats, former) = seats_of(&view);
+            let (showing, seats, fares, former) = seats_of(&view);
             let shown = showings.get(showing);
-            let places = match former.or(shown.map(|shown| &shown.plan)) {
-                Some(plan) => self.names.hall(opening, plan).await?.places(seats),
-                None => Vec::new(),
+            let (places, amount) = match former.or(shown.map(|shown| &shown.plan)) {
+                Some(plan) => {
+                    let hall = self.names.hall(opening, plan).await?;
+                    (fares.priced(hall.places(seats)), hall.total(seats, fares))
+                }
+                None => (Vec::new(), None),
             };
             let title = shown.map(|shown| shown.title.clone()).unwrap_or_default();
-            let seated = Seated {
-                showing: showing.clone(),
-                title,
-                seats: seats.to_vec(),
-                amount: sum(&places),
-                places,
-            };
+            let seated = Seated { showing: showing.clone(), title, seats: seats.to_vec(), amount, places };
             rows.push(row(view, seated));
         }
         Ok(found.map(|page| Page { rows, total: page.total }))

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use serde::Serialize;
 use usher_events::ids::SeatId;
 use usher_events::plan::{Money, SeatKind, Showing};
+use usher_events::prices::Fares;
 use usher_events::states::SeatState;
 use usher_projector::booking::{Guests, NamedHall, SeatView};
 use utoipa::ToSchema;
@@ -29,12 +30,12 @@ pub(super) struct Figures {
     /// Booked by visitors.
     #[schema(example = 234)]
     sold: u64,
-    /// Total list price of the seats booked by visitors, by currency.
+    /// Total of the seats booked by visitors, by currency: the amounts that the shop stated, or else their prices.
     revenue: Vec<Money>,
     /// Booked by staff.
     #[schema(example = 2)]
     house_booked: u64,
-    /// Total list price of the seats booked by staff. usher does not know whether they were paid for.
+    /// The same for the seats booked by staff.
     house_value: Vec<Money>,
 }
 
@@ -88,6 +89,7 @@ pub(super) fn by_category(
     showing: &Showing,
     hall: &NamedHall,
     changed: &[SeatView],
+    fares: &Fares,
     of_house: &BTreeSet<SeatId>,
 ) -> Vec<CategoryFigures> {
     let blocked = hall.details.blocked_at_first().into_iter().map(|seat| (seat, SeatState::Blocked));
@@ -97,13 +99,13 @@ pub(super) fn by_category(
     };
     let mut all = BTreeMap::<String, Figures>::new();
     for place in hall.seats().filter_map(|seat| hall.place(seat)) {
-        let figures = all.entry(place.category).or_default();
+        let figures = all.entry(place.category.clone()).or_default();
         match states.get(&place.seat).copied().unwrap_or(SeatState::Free) {
             SeatState::Free if showing.cancelled => figures.blocked += 1,
             SeatState::Free if is_kept(&place.seat) => figures.kept += 1,
             SeatState::Free => figures.free += 1,
             SeatState::Held => figures.held += 1,
-            SeatState::Booked => figures.book(place.price, of_house.contains(&place.seat)),
+            SeatState::Booked => figures.book(fares.of(&place).price, of_house.contains(&place.seat)),
             SeatState::Blocked => figures.blocked += 1,
         }
     }
@@ -116,13 +118,13 @@ pub(super) struct DoorFigures {
     /// Number of bookings, excluding cancelled ones.
     #[schema(example = 104)]
     bookings: u64,
-    /// Number of those bookings that are checked in.
+    /// Number of those bookings with a seat that is checked in.
     #[schema(example = 100)]
     checked_in: u64,
-    /// Number of seats in checked-in bookings.
+    /// Number of seats that are checked in.
     #[schema(example = 228)]
     guests_in: u64,
-    /// Bookings that were checked in more than once.
+    /// Bookings with a seat that was checked in more than once.
     #[schema(example = 1)]
     twice: u64,
     /// Booked seats that are not checked in, for showings with at least one check-in; null if no showing has one.

@@ -1,13 +1,17 @@
 //! Holds, bookings and payments of one opening.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
-use usher_events::event::{Event, RefundReason, ReleasedHold};
-use usher_events::ids::{BookingId, HoldId, PaymentReference, SeatId, Ticket};
+use usher_events::event::RefundReason;
+use usher_events::ids::{BookingId, HoldId, PaymentReference, RefundId, SeatId};
+use usher_events::ledger::{self, Cause, Entry};
+use usher_events::plan::Money;
+use usher_events::prices::Fares;
 use usher_events::time::Timestamp;
 
 use super::{Lost, Moment};
-use crate::halls::Halls;
+use crate::halls::{Hall, Halls};
 
 /// The seats that a hold had from a moment on.
 #[derive(Debug, Clone)]
@@ -41,6 +45,8 @@ pub struct Hold {
     pub ended: Option<(Moment, End)>,
     /// The event that ended it.
     pub ended_by: &'static str,
+    /// Its seats as they were last, and their hall, if the showing has had another since.
+    former: Option<(Arc<Hall>, Box<[u32]>)>,
 }
 
 impl Hold {
@@ -67,6 +73,8 @@ pub struct Cancelled {
     pub when: Moment,
     pub actor: Box<str>,
     pub seats: Vec<u32>,
+    /// None if nothing was paid for them.
+    pub refund: Option<RefundId>,
 }
 
 /// The time for which a booking had one seat.
@@ -83,6 +91,10 @@ pub enum Later {
     Moved,
     /// At which door, and when.
     CameIn(Box<str>, Timestamp),
+    /// At which door the check-in was.
+    CheckInUndone(Box<str>),
+    /// The new reference.
+    CodeReplaced(Box<str>),
     PaidBack,
 }
 
@@ -103,6 +115,8 @@ pub struct Booking {
     /// Who confirmed it.
     pub actor: Box<str>,
     pub cancelled: Vec<Cancelled>,
+    /// Of the seats that are still booked.
+    pub fares: Fares,
 }
 
 impl Booking {
@@ -128,12 +142,21 @@ pub struct Refund {
     pub reason: RefundReason,
 }
 
+/// The amount of a refund, for a cancellation or for a payment that booked nothing.
+#[derive(Debug, Clone)]
+pub struct Owed {
+    /// None if it is unknown.
+    pub amount: Option<Money>,
+    pub is_paid: bool,
+}
+
 /// All of one opening, each list in order.
 #[derive(Debug, Default)]
 pub struct Sales {
     pub holds: Vec<Hold>,
     pub bookings: Vec<Booking>,
     pub refunds: Vec<Refund>,
+    pub owed: HashMap<RefundId, Owed>,
     /// By booking: when, who and what.
     pub later: HashMap<BookingId, Vec<(Moment, Box<str>, Later)>>,
     hold_at: HashMap<HoldId, u32>,
@@ -159,26 +182,19 @@ impl Sales {
         self.holds.get(*self.hold_at.get(id)? as usize)
     }
 
-    fn hold_mut(&mut self, id: &HoldId) -> Option<&mut Hold> {
-        self.holds.get_mut(*self.hold_at.get(id)? as usize)
-    }
-
     /// The hold that became a booking, or whose payment must go back.
     pub fn hold_of(&self, at: u32) -> &Hold {
         &self.holds[at as usize]
     }
 
-    fn end(&mut self, when: Moment, by: &Event, released: &ReleasedHold, end: End) {
-        if let Some(hold) = self.hold_mut(&released.hold) {
-            (hold.ended, hold.ended_by) = (Some((when, end)), by.kind());
-        }
-    }
-
     /// A showing's seats are elsewhere in its new hall. Those that it has not, which only
     /// holds that are over had, are forgotten.
-    pub(super) fn reseat(&mut self, showing: u32, moved: &[Option<u32>]) {
+    pub(super) fn reseat(&mut self, showing: u32, from: &Arc<Hall>, moved: &[Option<u32>]) {
         let now = |seats: &[u32]| seats.iter().filter_map(|seat| moved[*seat as usize]).collect::<Vec<_>>();
         for hold in self.holds.iter_mut().filter(|hold| hold.showing == showing) {
+            if hold.former.is_none() {
+                hold.former = Some((Arc::clone(from), hold.seats().into()));
+            }
             hold.spans.iter_mut().for_each(|span| span.seats = now(&span.seats).into());
         }
         for booking in self.bookings.iter_mut().filter(|it| self.holds[it.hold as usize].showing == showing) {
@@ -189,115 +205,121 @@ impl Sales {
         }
     }
 
-    fn note(&mut self, booking: BookingId, when: Moment, actor: &str, what: Later) {
-        self.later.entry(booking).or_default().push((when, actor.into(), what));
-    }
-
+    /// Takes note of an entry of an event of type `kind`, which `actor` caused. `visitor` is whose it is.
     pub(super) fn see(
         &mut self,
-        when: Moment,
-        event: &Event,
-        actor: &str,
+        (when, kind, actor): (Moment, &'static str, &str),
+        entry: &Entry<'_>,
         halls: &Halls,
-        visitor: impl Fn(&Ticket) -> Option<u32>,
-    ) {
-        let by = event;
-        match event {
-            Event::SeatsHeld(event) => {
-                let Some(showing) = halls.find(&event.showing) else { return };
-                self.hold_at.insert(event.hold, place(self.holds.len()));
-                let seats = found(halls, showing, &event.seats).into();
-                self.holds.push(Hold {
-                    id: event.hold,
-                    visitor: visitor(&event.ticket),
-                    showing,
-                    spans: vec![Span { from: when, seats }],
-                    expires_at: event.expires_at,
-                    extensions: 0,
-                    paid_since: None,
-                    ended: None,
-                    ended_by: "",
-                });
+        visitor: Option<u32>,
+    ) -> Option<()> {
+        if entry.cause == Cause::Held {
+            let (id, showing) = (entry.hold?, halls.find(entry.showing?)?);
+            self.hold_at.insert(id, place(self.holds.len()));
+            self.holds.push(Hold {
+                id,
+                visitor,
+                showing,
+                spans: vec![Span { from: when, seats: found(halls, showing, entry.seats).into() }],
+                expires_at: entry.deadline?,
+                extensions: 0,
+                paid_since: None,
+                ended: None,
+                ended_by: "",
+                former: None,
+            });
+            return Some(());
+        }
+        match entry.hold {
+            Some(hold) => self.see_hold((when, kind, actor), *self.hold_at.get(&hold)?, entry, halls),
+            None => self.see_booking(when, actor, entry, halls),
+        }
+    }
+
+    fn see_hold(
+        &mut self,
+        (when, kind, actor): (Moment, &'static str, &str),
+        at: u32,
+        entry: &Entry<'_>,
+        halls: &Halls,
+    ) -> Option<()> {
+        let hold = &mut self.holds[at as usize];
+        let seats = found(halls, hold.showing, entry.seats);
+        hold.expires_at = entry.deadline.unwrap_or(hold.expires_at);
+        match entry.cause {
+            Cause::Swapped => {
+                hold.spans.push(Span { from: when, seats: seats.into() });
+                hold.former = None;
             }
-            Event::HoldSwapped(event) => {
-                if let Some(hold) = self.hold_mut(&event.hold) {
-                    let seats = found(halls, hold.showing, &event.seats).into();
-                    hold.spans.push(Span { from: when, seats });
-                }
-            }
-            Event::HoldExtended(event) => {
-                if let Some(hold) = self.hold_mut(&event.hold) {
-                    (hold.expires_at, hold.extensions) = (event.expires_at, hold.extensions + 1);
-                }
-            }
-            Event::PaymentStarted(event) => {
-                if let Some(hold) = self.hold_mut(&event.hold) {
-                    hold.paid_since.get_or_insert(when);
-                }
-            }
-            Event::HoldReleased(event) => self.end(when, by, &event.released, End::Released),
-            Event::HoldsExpired(event) => {
-                event.holds.iter().for_each(|hold| self.end(when, by, &hold.released, End::Expired));
-            }
-            Event::VisitorLeft(event) => {
-                event.released.iter().for_each(|released| self.end(when, by, released, End::Released));
-            }
-            Event::VisitsEnded(event) => {
-                let released = event.visits.iter().flat_map(|visit| &visit.released);
-                released.for_each(|released| self.end(when, by, released, End::Released));
-            }
-            Event::BookingConfirmed(event) => {
-                let Some(at) = self.hold_at.get(&event.hold).copied() else { return };
-                let hold = &mut self.holds[at as usize];
+            Cause::Extended => hold.extensions += 1,
+            Cause::PaymentStarted => hold.paid_since = hold.paid_since.or(Some(when)),
+            Cause::Released => (hold.ended, hold.ended_by) = (Some((when, End::Released)), kind),
+            Cause::Expired => (hold.ended, hold.ended_by) = (Some((when, End::Expired)), kind),
+            Cause::Booked { late } => {
                 // A late payment's seats were free meanwhile: the hold's end stays.
-                if !event.late {
+                if !late {
                     hold.ended = Some((when, End::Booked));
                 }
-                let seats = found(halls, hold.showing, &event.seats);
-                self.booking_at.insert(event.booking, place(self.bookings.len()));
+                self.booking_at.insert(entry.booking?, place(self.bookings.len()));
                 self.bookings.push(Booking {
-                    id: event.booking,
+                    id: entry.booking?,
                     when,
                     hold: at,
                     stays: stays(&seats, when),
                     seats,
-                    payment: event.payment_reference.clone(),
-                    reference: event.reference.clone(),
-                    late: event.late,
+                    payment: entry.payment?.clone(),
+                    reference: entry.reference.map(ToOwned::to_owned),
+                    late,
                     actor: actor.into(),
                     cancelled: Vec::new(),
+                    fares: entry.fares.clone(),
                 });
             }
-            Event::BookingCancelled(event) => {
-                let Some(at) = self.booking_at.get(&event.booking) else { return };
-                let booking = &mut self.bookings[*at as usize];
-                let seats = found(halls, self.holds[booking.hold as usize].showing, &event.freed);
-                booking.leave(&seats, when, Lost::Cancelled);
-                booking.cancelled.push(Cancelled { when, actor: actor.into(), seats });
-            }
-            Event::BookingMoved(event) => {
-                let Some(at) = self.booking_at.get(&event.booking) else { return };
-                let booking = &mut self.bookings[*at as usize];
-                let showing = self.holds[booking.hold as usize].showing;
-                booking.leave(&found(halls, showing, &event.left), when, Lost::Moved);
-                booking.stays.extend(stays(&found(halls, showing, &event.taken), when));
-                self.note(event.booking, when, actor, Later::Moved);
-            }
-            Event::CheckedIn(event) => {
-                self.note(
-                    event.booking,
-                    when,
-                    actor,
-                    Later::CameIn(event.door.as_str().into(), event.entered_at),
-                );
-            }
-            Event::RefundPaid(event) => self.note(event.refund.booking, when, actor, Later::PaidBack),
-            Event::RefundDue(event) => {
-                let Some(hold) = self.hold_at.get(&event.hold).copied() else { return };
-                let (booking, payment) = (event.booking, event.payment_reference.clone());
-                self.refunds.push(Refund { when, booking, hold, payment, reason: event.reason });
+            Cause::Unbooked(reason) => {
+                let now = (&halls.shown(hold.showing)?.hall, hold.seats());
+                let (hall, held) = hold.former.as_ref().map_or(now, |(hall, seats)| (hall, seats));
+                let held: Vec<SeatId> = held.iter().map(|seat| hall.seats[*seat as usize].clone()).collect();
+                let (seats, fares) = ledger::refunded(Some(reason), entry.seats, entry.fares, &held);
+                let amount = fares.total(&seats, |seat| hall.plan_price(seat));
+                self.owed.insert(entry.refund?, Owed { amount, is_paid: false });
+                let (booking, payment) = (entry.booking?, entry.payment?.clone());
+                self.refunds.push(Refund { when, booking, hold: at, payment, reason });
             }
             _ => {}
         }
+        Some(())
+    }
+
+    fn see_booking(&mut self, when: Moment, actor: &str, entry: &Entry<'_>, halls: &Halls) -> Option<()> {
+        let id = entry.booking?;
+        let mut note = |what| self.later.entry(id).or_default().push((when, actor.into(), what));
+        if entry.cause == Cause::Refunded {
+            note(Later::PaidBack);
+            return self.owed.get_mut(&entry.refund?).map(|owed| owed.is_paid = true);
+        }
+        let booking = &mut self.bookings[*self.booking_at.get(&id)? as usize];
+        let showing = self.holds[booking.hold as usize].showing;
+        let seats = found(halls, showing, entry.seats);
+        match entry.cause {
+            Cause::Cancelled => {
+                booking.leave(&seats, when, Lost::Cancelled);
+                booking.cancelled.push(Cancelled { when, actor: actor.into(), seats, refund: entry.refund });
+                booking.fares = entry.fares.only(entry.remaining);
+                let hall = &halls.shown(showing)?.hall;
+                let amount = entry.fares.total(entry.seats, |seat| hall.plan_price(seat));
+                self.owed.insert(entry.refund?, Owed { amount, is_paid: false });
+            }
+            Cause::MovedFrom { .. } => booking.leave(&seats, when, Lost::Moved),
+            Cause::MovedTo => {
+                booking.stays.extend(stays(&seats, when));
+                booking.fares = entry.fares.only(entry.remaining);
+                note(Later::Moved);
+            }
+            Cause::CheckedIn(scan) => note(Later::CameIn(scan.door.into(), scan.at)),
+            Cause::CheckInUndone(scan) => note(Later::CheckInUndone(scan.door.into())),
+            Cause::CodeReplaced => note(Later::CodeReplaced(entry.reference?.into())),
+            _ => {}
+        }
+        Some(())
     }
 }

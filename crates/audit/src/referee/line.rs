@@ -6,6 +6,7 @@ use hashbrown::HashMap;
 use usher_events::event::{Event, TAKEOVER_GRACE_S, TicketMoved, TicketState, VisitorsAdmitted};
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
+use usher_events::{sale_events, setup_events, writer_events};
 
 use super::lobby::Lobby;
 use super::{Broken, Fact, Time, Totals};
@@ -190,7 +191,7 @@ impl Line {
                 self.becomes(event.ticket, TicketState::Done, totals);
             }
             Event::OpeningClosed(_) => self.is_closed = true,
-            _ => return,
+            setup_events!() | sale_events!() | writer_events!() => return,
         }
         self.rest();
     }

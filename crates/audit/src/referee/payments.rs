@@ -6,6 +6,7 @@ use hashbrown::{DefaultHashBuilder, HashMap, HashSet};
 use usher_events::event::{BookingCancelled, BookingConfirmed, Event, RefundDue, RefundReason};
 use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, Ticket};
 use usher_events::states::HoldState;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
 use super::seats::Seats;
 use super::{Broken, Totals};
@@ -80,7 +81,7 @@ impl Payments {
                 Some((at, _)) => seats.move_booking(*at, event, broken),
                 None => seats.give_back(HoldId(event.booking.0), &event.showing, &event.left, broken),
             },
-            _ => {}
+            setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
         }
     }
 

@@ -1,10 +1,14 @@
 //! Who had which seat, and until when.
 
 use hashbrown::{HashMap, HashSet};
-use usher_events::event::{BookingMoved, Event, HallChanged, ReleasedHold, TAKEOVER_GRACE_S};
+use usher_events::event::{
+    BookingMoved, Event, HallChanged, HoldExtended, PaymentEnded, PaymentStarted, ReleasedHold,
+    TAKEOVER_GRACE_S,
+};
 use usher_events::ids::{HoldId, SeatId, ShowingId};
 use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
 use super::{Broken, Time, Totals};
 use crate::halls::{Hall, Halls};
@@ -257,9 +261,11 @@ impl Seats {
                 let hold = &mut self.holds[at as usize];
                 (hold.seats, hold.max_seats) = (seats.into(), self.max_seats);
             }
-            Event::HoldExtended(event) => {
-                if let Some(at) = self.at.get(&event.hold) {
-                    self.holds[*at as usize].expires_at = event.expires_at;
+            Event::HoldExtended(HoldExtended { hold, expires_at, .. })
+            | Event::PaymentStarted(PaymentStarted { hold, pay_by: Some(expires_at), .. })
+            | Event::PaymentEnded(PaymentEnded { hold, expires_at: Some(expires_at), .. }) => {
+                if let Some(at) = self.at.get(hold) {
+                    self.holds[*at as usize].expires_at = *expires_at;
                 }
             }
             Event::HoldReleased(event) => self.end(&event.released, HoldState::Released, broken),
@@ -287,7 +293,7 @@ impl Seats {
                 self.take(at, showing, &seats, broken);
                 self.ended(&event.hold, HoldState::Booked);
             }
-            _ => {}
+            setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
         }
     }
 }

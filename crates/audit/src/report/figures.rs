@@ -1,11 +1,11 @@
 //! The figures of a report, as programs read them and as the page tells them.
 
 use serde::Serialize;
-use usher_events::event::TicketState;
+use usher_events::ids::ActedBy;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::Report;
-use crate::history::{How, Sums, add};
+use crate::history::{How, Sums, add, sums};
 use crate::referee::{Rule, Totals};
 
 /// So many examples are told of each rule that broke.
@@ -19,7 +19,7 @@ pub struct Finding {
     pub examples: Vec<String>,
 }
 
-/// Payments, and what the seats cost that they were for.
+/// Payments or refunds, and their total.
 #[derive(Debug, Clone, Default, Serialize)]
 pub struct Payments {
     pub count: usize,
@@ -68,9 +68,16 @@ pub struct Figures {
     pub sold: i64,
     #[serde(with = "rfc3339::option")]
     pub sold_out_at: Option<Timestamp>,
+    /// All that arrived. Its amounts are the sum of the next four.
     pub payments: Payments,
+    /// Visitors' bookings.
     pub kept: Payments,
+    /// The house's bookings.
+    pub house: Payments,
+    /// Refunds that are still due.
     pub back: Payments,
+    /// Refunds that were paid.
+    pub refunded: Payments,
     pub outages: Vec<Outage>,
 }
 
@@ -100,10 +107,10 @@ impl Figures {
                 _ => {}
             }
         }
-        let buyers = history.visitors.iter().filter(|visitor| visitor.state == TicketState::Done).count();
+        let buyers = history.buyers();
         let count = |these: &[bool]| these.iter().filter(|is| **is).count();
         let stock = history.stock(None).last().copied().unwrap_or_default();
-        let (payments, kept, back) = payments(report);
+        let [payments, kept, house, back, refunded] = payments(report);
         let (last, chain) = history.last;
         Self {
             opening: history.opening.as_ref().map(ToString::to_string).unwrap_or_default(),
@@ -125,37 +132,35 @@ impl Figures {
             sold_out_at: sold_out_at.map(|moment| moment.at),
             payments,
             kept,
+            house,
             back,
+            refunded,
             outages: history.outages.iter().map(|(from, to)| Outage { from: *from, to: *to }).collect(),
         }
     }
 }
 
-/// All payments, what of them is still booked, and what must go back.
-fn payments(report: &Report<'_>) -> (Payments, Payments, Payments) {
-    let history = report.history;
-    let (mut all, mut kept, mut back) = (Payments::default(), Payments::default(), Payments::default());
-    for booking in &history.sales.bookings {
-        let hold = history.sales.hold_of(booking.hold);
-        if hold.visitor.is_none() {
+/// In the order of [`Figures`].
+fn payments(report: &Report<'_>) -> [Payments; 5] {
+    let (history, sales) = (report.history, &report.history.sales);
+    let [mut all, mut kept, mut house, mut back, mut refunded] = <[Payments; 5]>::default();
+    for booking in &sales.bookings {
+        if ActedBy::read(&booking.actor).kind == "visitor" {
+            // Nothing was paid, but releases before 0.3.0 recorded a refund when it was cancelled.
+            all.count += usize::from(booking.cancelled.iter().any(|cancelled| cancelled.refund.is_some()));
             continue;
         }
-        let cost = |seats: Vec<u32>| history.cost(hold.showing, seats);
-        all.more(&cost(booking.seats.clone()));
-        let stays: Vec<u32> = booking.kept().collect();
-        if stays.is_empty() {
-            back.more(&cost(booking.seats.clone()));
-            continue;
+        all.count += 1;
+        let (seats, mut total) = (history.paid(booking), Sums::new());
+        seats.iter().for_each(|(_, paid)| add(&mut total, &sums(paid.as_ref())));
+        if !seats.is_empty() {
+            if sales.hold_of(booking.hold).visitor.is_some() { &mut kept } else { &mut house }.more(&total);
         }
-        let gone = booking.cancelled.iter().flat_map(|cancelled| cancelled.seats.clone()).collect();
-        kept.more(&cost(stays));
-        add(&mut back.amounts, &cost(gone));
     }
-    for refund in &history.sales.refunds {
-        let hold = history.sales.hold_of(refund.hold);
-        let cost = history.cost(hold.showing, hold.seats().iter().copied());
-        all.more(&cost);
-        back.more(&cost);
+    all.count += sales.refunds.len();
+    for owed in sales.owed.values() {
+        if owed.is_paid { &mut refunded } else { &mut back }.more(&sums(owed.amount.as_ref()));
     }
-    (all, kept, back)
+    [&kept, &house, &back, &refunded].into_iter().for_each(|part| add(&mut all.amounts, &part.amounts));
+    [all, kept, house, back, refunded]
 }

@@ -1,11 +1,12 @@
 //! Where the money went.
 
 use usher_events::event::RefundReason;
+use usher_events::ids::RefundId;
 use usher_events::plan::Money;
 
 use super::Page;
 use super::figures::Payments;
-use crate::history::Sums;
+use crate::history::{Sums, sums};
 use crate::words::{Language, count};
 
 /// So many refunds are told one by one.
@@ -43,10 +44,15 @@ impl Page<'_> {
                 "<tr><th scope=\"row\">{what}</th><td class=n>{number}</td><td class=n>{amounts}</td></tr>\n"
             )
         };
-        let sums = [
+        let rows = [
             row(say!(self, "Arrived", "들어온 결제"), &self.figures.payments),
             row(say!(self, "Became bookings, and still are", "예매가 되어 유지됨"), &self.figures.kept),
-            row(say!(self, "Must go back", "환불 대상"), &self.figures.back),
+            match self.figures.house.count {
+                0 => String::new(),
+                _ => row(say!(self, "Booked by staff", "직원 예매"), &self.figures.house),
+            },
+            row(say!(self, "Refunds due", "환불 예정"), &self.figures.back),
+            row(say!(self, "Refunded", "환불 완료"), &self.figures.refunded),
         ];
         let heads =
             [say!(self, "Payments", "결제"), say!(self, "Number", "건수"), say!(self, "Price", "금액")];
@@ -56,12 +62,12 @@ impl Page<'_> {
             heads[0],
             heads[1],
             heads[2],
-            sums.concat()
+            rows.concat()
         );
         let note = say!(
             self,
-            "Amounts are the prices of the seats. What the shop really took and paid back is in its own books.",
-            "금액은 좌석 가격으로 계산했습니다. 실제로 받고 돌려준 돈은 예매 사이트의 장부에 있습니다."
+            "Amounts are those that the shop stated, or else the prices when the seats were held. The log cannot prove that money was transferred.",
+            "금액은 예매 사이트가 알린 결제 금액이며, 없으면 좌석 선점 당시의 가격입니다. 실제 송금 여부는 로그로 증명할 수 없습니다."
         );
         let evidence =
             format!("<div class=\"pair\">\n{sums}{}</div>\n<p class=\"note\">{note}</p>\n", self.refunds());
@@ -119,20 +125,17 @@ impl Page<'_> {
                     )
                 }
             };
-            rows.push((refund.when, self.history.cost(hold.showing, hold.seats().iter().copied()), why));
+            rows.push((refund.when, RefundId { booking: refund.booking, seats_left: 0 }, why));
         }
         for booking in &sales.bookings {
             let hold = sales.hold_of(booking.hold);
-            for cancelled in booking.cancelled.iter().filter(|_| hold.visitor.is_some()) {
+            for cancelled in &booking.cancelled {
+                let Some(refund) = cancelled.refund else { continue };
                 let seats = self.seats_at(hold.showing, &cancelled.seats);
                 let who = self.actor(&cancelled.actor);
                 let why =
                     say!(self, "{seats} was cancelled by {who}.", "{who}이(가) {seats} 예매를 취소했습니다.");
-                rows.push((
-                    cancelled.when,
-                    self.history.cost(hold.showing, cancelled.seats.iter().copied()),
-                    why,
-                ));
+                rows.push((cancelled.when, refund, why));
             }
         }
         if rows.is_empty() {
@@ -143,8 +146,12 @@ impl Page<'_> {
         let mut table: String = rows
             .iter()
             .take(REFUNDS)
-            .map(|(when, sums, why)| {
-                let (time, amounts) = (self.time(when.at), self.amounts(sums));
+            .map(|(when, refund, why)| {
+                let owed = sales.owed.get(refund);
+                let (time, amounts) =
+                    (self.time(when.at), self.amounts(&sums(owed.and_then(|owed| owed.amount.as_ref()))));
+                let paid = owed.filter(|owed| owed.is_paid).map(|_| say!(self, " Refunded.", " 환불 완료."));
+                let why = [why.as_str(), &paid.unwrap_or_default()].concat();
                 format!("<tr><th scope=\"row\">{time}</th><td class=n>{amounts}</td><td>{why}</td></tr>\n")
             })
             .collect();
@@ -154,7 +161,7 @@ impl Page<'_> {
             table += &format!("<tr><th scope=\"row\"></th><td></td><td>{says}</td></tr>\n");
         }
         let heads = [
-            say!(self, "Must go back since", "환불 대상 시각"),
+            say!(self, "Refund due since", "환불 발생 시각"),
             say!(self, "Price", "금액"),
             say!(self, "Why", "이유"),
         ];

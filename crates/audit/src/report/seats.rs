@@ -59,11 +59,10 @@ impl Page<'_> {
             house.extend(
                 held.filter(|hold| hold.ended.is_none()).flat_map(|hold| hold.seats().iter().copied()),
             );
-            let end = self.history.last.0;
-            let blocked: Vec<u32> = (0..)
-                .take(shown.hall.seats.len())
-                .filter(|seat| !self.history.is_for_sale(*at, *seat, end))
-                .collect();
+            let states = (0..).zip(self.history.seats_at(*at, self.history.last.0.offset + 1));
+            let is_blocked = |state| state == usher_events::states::SeatState::Blocked;
+            let blocked: Vec<u32> =
+                states.filter(|(_, state)| is_blocked(*state)).map(|(seat, _)| seat).collect();
             let twice = self.twice(*at, &drawing);
             let (name, seats, bookings) = (self.showing(*at), count(seats as u64), count(bookings));
             let under = match twice.is_empty() {

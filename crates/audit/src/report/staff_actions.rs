@@ -6,6 +6,7 @@ use serde_json::Value;
 use usher_events::event::Event;
 use usher_events::ids::ActedBy;
 use usher_events::policy::Policy;
+use usher_events::{queue_events, sale_events, writer_events};
 
 use super::plot::Axis;
 use super::{Page, text};
@@ -193,7 +194,11 @@ impl Page<'_> {
                     say!(self, "{seats} cancelled", "{seats}석 취소"),
                 )
             }
-            other => (text(other.kind()), text(other.kind())),
+            other @ (Event::OpeningScheduled(_)
+            | Event::OpeningOpened(_)
+            | queue_events!()
+            | sale_events!()
+            | writer_events!()) => (text(other.kind()), text(other.kind())),
         }
     }
 

@@ -105,14 +105,14 @@ pub(super) fn sell_through(history: &History) -> Table<'_> {
 fn interruptions(history: &History) -> (i64, usize) {
     let (mut paused, mut since, mut changes) = (0, None, 0);
     for act in &history.acts {
-        match &*act.event {
-            Event::OpeningPaused(_) => since = Some(act.when.at),
-            Event::OpeningResumed(_) | Event::OpeningDrained(_) | Event::OpeningClosed(_) => {
-                paused += since.take().map_or(0, |since| act.when.at.ms_since(since));
-            }
-            Event::PolicyChanged(_) => changes += 1,
-            _ => {}
+        if let Event::OpeningPaused(_) = *act.event {
+            since = Some(act.when.at);
+        } else if let Event::OpeningResumed(_) | Event::OpeningDrained(_) | Event::OpeningClosed(_) =
+            *act.event
+        {
+            paused += since.take().map_or(0, |since| act.when.at.ms_since(since));
         }
+        changes += usize::from(matches!(*act.event, Event::PolicyChanged(_)));
     }
     (paused, changes)
 }
@@ -126,14 +126,6 @@ fn opened(history: &History) -> Option<Timestamp> {
 pub(super) fn openings(history: &History) -> Table<'_> {
     let mut waits: Vec<f64> = history.waits().into_iter().flatten().map(seconds).collect();
     waits.sort_by(f64::total_cmp);
-    let mut buyers: Vec<u32> = history
-        .sales
-        .bookings
-        .iter()
-        .filter_map(|booking| history.sales.hold_of(booking.hold).visitor)
-        .collect();
-    buyers.sort_unstable();
-    buyers.dedup();
     let (mut seats, mut booked) = (0, 0);
     for (for_sale, sold, _) in seats::counts(history).into_values() {
         (seats, booked) = (seats + for_sale, booked + sold);
@@ -156,7 +148,7 @@ pub(super) fn openings(history: &History) -> Table<'_> {
         (came - called).into(),
         percentile(&waits, 0.5).into(),
         percentile(&waits, 0.95).into(),
-        buyers.len().into(),
+        history.buyers().into(),
         seats.into(),
         booked.into(),
         after.into(),

@@ -6,15 +6,18 @@ use usher_events::time::Timestamp;
 
 use super::Kind::{Decimal, List, Text, Time, Whole};
 use super::{Cell, Row, Table, seconds};
-use crate::history::{Booking, End, History, Refund};
+use crate::history::{Booking, End, History};
 use crate::words::name;
 
 pub(super) fn holds(history: &History) -> Table<'_> {
     // A hold is booked once.
     let bookings: BTreeMap<u32, &Booking> =
         history.sales.bookings.iter().map(|booking| (booking.hold, booking)).collect();
-    let refunds: BTreeMap<u32, &Refund> =
-        history.sales.refunds.iter().map(|refund| (refund.hold, refund)).collect();
+    // Of several reasons, the SQL view has the first by name.
+    let mut refunds: Vec<_> =
+        history.sales.refunds.iter().map(|refund| (refund.hold, name(&refund.reason))).collect();
+    refunds.sort_unstable_by(|one, other| other.cmp(one));
+    let refunds: BTreeMap<u32, String> = refunds.into_iter().collect();
     let row = move |(at, hold): (u32, &crate::history::Hold)| {
         let booking = bookings.get(&at);
         let outcome = match (booking, hold.ended) {
@@ -37,7 +40,7 @@ pub(super) fn holds(history: &History) -> Table<'_> {
             outcome.into(),
             kept.into(),
             booking.map_or(0, |booking| booking.seats.len() - kept).into(),
-            refunds.get(&at).map(|refund| name(&refund.reason)).into(),
+            refunds.get(&at).cloned().into(),
             hold.began().at.into(),
             hold.paid_since.map(|moment| moment.at).into(),
             ended.into(),
@@ -129,23 +132,24 @@ pub(super) fn category(history: &History, showing: u32, seat: u32) -> String {
 /// What is for sale and sold of each showing and category.
 pub(super) fn counts(history: &History) -> BTreeMap<Priced, Counts> {
     let mut counts: BTreeMap<Priced, Counts> = BTreeMap::new();
-    let end = history.last.0.offset + 1;
-    let kind = |at: u32, seat: u32| {
-        let price = history.price(at, seat);
-        (at, category(history, at, seat), price.map(|price| price.currency.clone()))
-    };
-    for (at, _) in (0_u32..).zip(&history.halls.showings) {
-        for (seat, state) in (0_u32..).zip(history.seats_at(at, end)) {
-            let for_sale = state != usher_events::states::SeatState::Blocked;
-            counts.entry(kind(at, seat)).or_default().0 += i64::from(for_sale);
-        }
-    }
+    let mut sold = BTreeMap::new();
     for booking in &history.sales.bookings {
         let hold = history.sales.hold_of(booking.hold);
-        for seat in booking.kept().filter(|_| hold.visitor.is_some()) {
-            let (_, sold, revenue) = counts.entry(kind(hold.showing, seat)).or_default();
-            let price = history.price(hold.showing, seat).map_or(0, |price| price.amount);
-            (*sold, *revenue) = (*sold + 1, *revenue + i64::try_from(price).unwrap_or(i64::MAX));
+        let paid = history.paid(booking).into_iter().filter(|_| hold.visitor.is_some());
+        sold.extend(paid.map(|(seat, paid)| ((hold.showing, seat), paid)));
+    }
+    for (at, shown) in (0_u32..).zip(&history.halls.showings) {
+        for (seat, state) in (0_u32..).zip(history.seats_at(at, history.last.0.offset + 1)) {
+            let paid = sold.get(&(at, seat));
+            let currency =
+                paid.cloned().flatten().or_else(|| history.price(at, seat)).map(|price| price.currency);
+            let (seats, sold, revenue) =
+                counts.entry((at, category(history, at, seat), currency)).or_default();
+            *seats +=
+                i64::from(state != usher_events::states::SeatState::Blocked && !shown.showing.cancelled);
+            *sold += i64::from(paid.is_some());
+            let amount = paid.and_then(Option::as_ref).map_or(0, |paid| paid.amount);
+            *revenue = revenue.saturating_add(i64::try_from(amount).unwrap_or(i64::MAX));
         }
     }
     counts

@@ -50,7 +50,13 @@ fn details(event: &Event) -> Option<Value> {
         | Event::OpeningResumed(_)
         | Event::OpeningDrained(_)
         | Event::OpeningClosed(_) => value!({}),
-        _ => return None,
+        Event::PlanAdded(_)
+        | Event::ShowingAdded(_)
+        | Event::HouseSeatsReleased(_)
+        | Event::MessageChanged(_)
+        | usher_events::queue_events!()
+        | usher_events::sale_events!()
+        | usher_events::writer_events!() => return None,
     })
 }
 

@@ -15,6 +15,9 @@ impl Explainer<'_> {
         let reference = name.parse::<BookingReference>().map(|reference| reference.to_string()).ok();
         let is_it = |booking: &&Booking| {
             booking.reference.is_some() && booking.reference == reference
+                || sales.later.get(&booking.id).into_iter().flatten().any(|(.., later)| {
+                    matches!(later, Later::CodeReplaced(new) if reference.as_deref() == Some(new))
+                })
                 || booking.id.to_string() == name.to_lowercase()
                 || booking.payment.as_str() == name
         };
@@ -100,6 +103,12 @@ impl Explainer<'_> {
                 }
                 Later::CameIn(door, at) => {
                     ("CheckedIn", format!("Came in by door `{door}` at {}.", self.time(*at)))
+                }
+                Later::CheckInUndone(door) => {
+                    ("CheckInUndone", format!("The check-in at door `{door}` was undone by {}.", actor(by)))
+                }
+                Later::CodeReplaced(new) => {
+                    ("CodeReplaced", format!("Got a new code and the reference {new} from {}.", actor(by)))
                 }
                 Later::PaidBack => ("RefundPaid", format!("The money has gone back, says {}.", actor(by))),
             };

@@ -12,7 +12,8 @@ use usher_shelf::{Extent, Fault, Shelf, Shelved};
 use super::super::counts::Counts;
 use super::super::hall::Hall;
 use super::super::{
-    BookingView, Change, HoldView, Refund, STAFF_ACTIONS_SHOWN, SeatStep, SettlementView, StaffAction,
+    BookingEdit, BookingView, Change, HoldView, Refund, STAFF_ACTIONS_SHOWN, SeatStep, SettlementView,
+    StaffAction,
 };
 use super::houses::{House, Houses};
 use super::seats::Seats;
@@ -130,15 +131,13 @@ impl Bookings {
                     seats.iter().find(missing).map_or(Ok(()), |seat| old(false, seat))?;
                 }
                 Change::Hold(hold) => new(self.holds.contains_key(&hold.hold), &hold.hold)?,
-                Change::HoldState(hold, _) | Change::HoldSeats(hold, _) | Change::HoldDeadline(hold, _) => {
+                Change::HoldEdit(hold, _) => {
                     old(self.holds.contains_key(hold), hold)?;
                 }
                 Change::Booking(booking) => {
                     new(self.bookings.contains_key(&booking.booking), &booking.booking)?;
                 }
-                Change::BookingSeats(booking, _) | Change::CheckIn(booking, _) => {
-                    old(self.bookings.contains_key(booking), booking)?
-                }
+                Change::BookingEdit(booking, _) => old(self.bookings.contains_key(booking), booking)?,
                 Change::Settlement(hold, payment, _) => {
                     new(self.settlements.contains_key(&(*hold, payment.clone())), payment)?;
                 }
@@ -167,9 +166,7 @@ impl Bookings {
             Change::Hall(changed) => self.change_hall(changed),
             Change::Seats { showing, seats, step } => self.set_seats(&showing, seats, step, bumped),
             Change::Hold(hold) => self.holds.insert(hold.hold, hold),
-            Change::HoldState(hold, state) => self.change_hold(hold, |known| known.state = state),
-            Change::HoldSeats(hold, seats) => self.change_hold(hold, |known| known.seats = seats),
-            Change::HoldDeadline(hold, until) => self.change_hold(hold, |known| known.expires_at = until),
+            Change::HoldEdit(hold, edit) => self.change_hold(hold, |known| edit.apply(known)),
             Change::Booking(booking) => {
                 self.change_hold(booking.hold, |known| known.booking = Some(booking.booking));
                 if let Some(reference) = &booking.reference {
@@ -177,14 +174,12 @@ impl Bookings {
                 }
                 self.bookings.insert(booking.booking, booking);
             }
-            Change::BookingSeats(booking, seats) => {
-                if let Some(known) = self.bookings.get_mut(&booking) {
-                    known.keep(seats);
+            Change::BookingEdit(booking, edit) => {
+                if let BookingEdit::Reference(reference) = &edit {
+                    self.references.insert(reference.clone(), booking);
                 }
-            }
-            Change::CheckIn(booking, check_in) => {
                 if let Some(known) = self.bookings.get_mut(&booking) {
-                    known.check_ins.push(check_in);
+                    known.edit(edit);
                 }
             }
             Change::Refund(due) => {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use usher_events::ids::{ShowingId, Ticket};
+use usher_events::ledger;
 
 use super::super::{Guests, Refund, RefundView};
 use super::bookings::Bookings;
@@ -17,6 +18,8 @@ impl Bookings {
         let booking = self.bookings.get(&due.refund.booking);
         let (hold, reason) = due.unbooked.unzip();
         let hold = self.holds.get(&hold.or(booking.map(|booking| booking.hold))?)?;
+        let listed = due.seats.as_deref().unwrap_or_default();
+        let (seats, fares) = ledger::refunded(reason, listed, &due.fares, &hold.seats);
         Some(RefundView {
             refund: due.refund,
             reason,
@@ -24,7 +27,8 @@ impl Bookings {
             ticket: hold.ticket,
             payment_reference: due.payment_reference.clone(),
             showing: hold.showing.clone(),
-            seats: due.cancelled.as_ref().unwrap_or(&hold.seats).clone(),
+            seats,
+            fares,
             former_plan: hold.former_plan.clone(),
             due_at: Some(due.due_at),
             paid_at: due.paid_at,
@@ -35,12 +39,11 @@ impl Bookings {
         let mut all = BTreeMap::<_, Guests>::new();
         for (_, booking) in self.bookings.iter().filter(|(_, booking)| !booking.seats.is_empty()) {
             let guests = all.entry(booking.showing.clone()).or_default();
-            let (seats, came) = (booking.seats.len() as u64, u64::from(!booking.check_ins.is_empty()));
             guests.bookings += 1;
-            guests.seats += seats;
-            guests.checked_in += came;
-            guests.seats_in += came * seats;
-            guests.twice += u64::from(booking.check_ins.len() > 1);
+            guests.seats += booking.seats.len() as u64;
+            guests.checked_in += u64::from(booking.scans() > 0);
+            guests.seats_in += booking.seats_in() as u64;
+            guests.twice += u64::from(booking.scans() > 1);
             if booking.ticket == Ticket::HOUSE {
                 guests.of_house.extend(booking.seats.iter().cloned());
             }

@@ -2,14 +2,17 @@
 
 use sqlx::Row;
 use sqlx::postgres::PgRow;
-use usher_events::ids::{BookingId, HoldId, OpeningId, PaymentReference, RefundId, ShowingId, Ticket};
+use usher_events::ids::{
+    BookingId, HoldId, OpeningId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
+};
+use usher_events::ledger;
 use usher_events::states::BookingState;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use uuid::Uuid;
 
 use super::super::{About, BookingsAsked, Guests, HoldsAsked, RefundState, RefundView, RefundsAsked};
-use super::read::former_plan;
+use super::read::{former_plan, or_default};
 use super::write::hold_code;
 use crate::answers::{Query, id, paged, parsed, ticket, with_checkpoint};
 use crate::checkpoints::{signed, unsigned};
@@ -34,12 +37,13 @@ impl<'a> Lists<'a> {
         let query = paged!(
             "booking", "booking" > "$4",
             "SELECT booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference,
-                    late, booked_at, check_ins::text AS check_ins
+                    late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
+                    former_references::text AS former_references
              FROM bookings
              WHERE opening = $2 AND ($5 IS NULL OR showing = $5) AND ($6 IS NULL OR ticket = $6)
                    AND ($7 IS NULL OR seats ? $7) AND ($8 IS NULL OR cancelled = $8)
                    AND ($9 IS NULL OR payment_reference = $9) AND ($10 IS NULL OR reference = $10)
-                   AND ($11 OR jsonb_array_length(check_ins) BETWEEN $12 AND $13)"
+                   AND ($11 OR COALESCE(scans, jsonb_array_length(check_ins)) BETWEEN $12 AND $13)"
         );
         self.begin(query, paging.limit, paging.behind.map(|booking| booking.0), &asked.about)
             .bind(asked.state.map(|state| state == BookingState::Cancelled))
@@ -55,6 +59,7 @@ impl<'a> Lists<'a> {
             "booking",
             "hold" > "$4",
             "SELECT hold, ticket, showing, seats::text AS seats, state, expires_at, given, former_plan,
+                    fares::text AS fares, slow,
                     (SELECT booking FROM settlements
                      WHERE opening = $2 AND hold = holds.hold AND refund IS NULL LIMIT 1) AS booking
              FROM holds
@@ -69,7 +74,8 @@ impl<'a> Lists<'a> {
         let query = paged!(
             "booking", "booking, seats_left" > "$4, $10",
             "SELECT due.booking, seats_left, due.payment_reference, due_at, paid_at, reference, holds.ticket,
-                    holds.showing, former_plan, COALESCE(due.cancelled, holds.seats)::text AS seats,
+                    holds.showing, former_plan, due.cancelled::text AS listed, holds.seats::text AS held,
+                    due.fares::text AS fares,
                     (SELECT refund FROM settlements
                      WHERE opening = $2 AND hold = due.hold AND payment_reference = due.payment_reference) AS reason
              FROM refunds AS due LEFT JOIN bookings USING (opening, booking)
@@ -87,9 +93,10 @@ impl<'a> Lists<'a> {
     pub(super) fn guests(self) -> Query<'a> {
         let query = with_checkpoint!(
             "SELECT true AS found, showing, count(*) AS bookings, sum(jsonb_array_length(seats)) AS seats,
-                    count(*) FILTER (WHERE check_ins <> '[]') AS checked_in,
-                    COALESCE(sum(jsonb_array_length(seats)) FILTER (WHERE check_ins <> '[]'), 0) AS seats_in,
-                    count(*) FILTER (WHERE jsonb_array_length(check_ins) > 1) AS twice,
+                    count(*) FILTER (WHERE COALESCE(scans, jsonb_array_length(check_ins)) > 0) AS checked_in,
+                    COALESCE(sum(COALESCE(seats_in, jsonb_array_length(seats))) FILTER (WHERE check_ins <> '[]'), 0)
+                        AS seats_in,
+                    count(*) FILTER (WHERE COALESCE(scans, jsonb_array_length(check_ins)) > 1) AS twice,
                     jsonb_path_query_array(COALESCE(jsonb_agg(seats) FILTER (WHERE ticket = $3), '[]'),
                                            '$[*][*]')::text AS of_house
              FROM bookings WHERE opening = $2 AND NOT cancelled GROUP BY showing"
@@ -101,14 +108,18 @@ impl<'a> Lists<'a> {
 pub(super) fn refund_of(row: &PgRow) -> Result<RefundView, sqlx::Error> {
     let time = |column| row.try_get(column).map(|at: Option<i64>| at.map(Timestamp));
     let seats_left = row.try_get::<i32, _>("seats_left")?.cast_unsigned();
+    let reason = row.try_get::<Option<&str>, _>("reason")?.map(parsed).transpose()?;
+    let (listed, held): (Vec<SeatId>, Vec<SeatId>) = (or_default(row, "listed")?, or_default(row, "held")?);
+    let (seats, fares) = ledger::refunded(reason, &listed, &or_default(row, "fares")?, &held);
     Ok(RefundView {
         refund: RefundId { booking: BookingId(row.try_get("booking")?), seats_left },
-        reason: row.try_get::<Option<&str>, _>("reason")?.map(parsed).transpose()?,
+        reason,
         reference: row.try_get("reference")?,
         ticket: ticket(row)?,
         payment_reference: id(PaymentReference::new(row.try_get("payment_reference")?))?,
         showing: id(ShowingId::new(row.try_get("showing")?))?,
-        seats: parsed(row.try_get("seats")?)?,
+        seats,
+        fares,
         former_plan: former_plan(row)?,
         due_at: time("due_at")?,
         paid_at: time("paid_at")?,

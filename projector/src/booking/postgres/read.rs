@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use async_trait::async_trait;
+use serde::de::DeserializeOwned;
 use sqlx::Row;
 use sqlx::postgres::PgRow;
 use usher_events::event::RefundReason;
@@ -10,6 +11,7 @@ use usher_events::ids::{
     BookingId, HoldId, OpeningId, PaymentReference, PlanName, RefundId, SeatId, ShowingId,
 };
 use usher_events::plan::{Plan, Showing};
+use usher_events::prices::Fares;
 use usher_events::reference::BookingReference;
 use usher_events::states::{BookingState, HoldState, SeatState};
 use usher_events::time::Timestamp;
@@ -44,6 +46,11 @@ pub(super) fn former_plan(row: &PgRow) -> Result<Option<PlanName>, sqlx::Error> 
     id(row.try_get::<Option<&str>, _>("former_plan")?.map(PlanName::new).transpose())
 }
 
+/// A column of JSON that is null for the default.
+pub(super) fn or_default<T: DeserializeOwned + Default>(row: &PgRow, column: &str) -> Result<T, sqlx::Error> {
+    row.try_get::<Option<&str>, _>(column)?.map_or_else(|| Ok(T::default()), parsed)
+}
+
 fn hold_of(row: &PgRow) -> Result<HoldView, sqlx::Error> {
     Ok(HoldView {
         hold: HoldId(row.try_get("hold")?),
@@ -57,10 +64,12 @@ fn hold_of(row: &PgRow) -> Result<HoldView, sqlx::Error> {
         },
         booking: row.try_get::<Option<Uuid>, _>("booking")?.map(BookingId),
         former_plan: former_plan(row)?,
+        fares: or_default(row, "fares")?,
+        slow: row.try_get("slow")?,
     })
 }
 
-fn booking_of(row: &PgRow) -> Result<BookingView, sqlx::Error> {
+pub(super) fn booking_of(row: &PgRow) -> Result<BookingView, sqlx::Error> {
     let cancelled: bool = row.try_get("cancelled")?;
     Ok(BookingView {
         booking: BookingId(row.try_get("booking")?),
@@ -74,6 +83,8 @@ fn booking_of(row: &PgRow) -> Result<BookingView, sqlx::Error> {
         late: row.try_get("late")?,
         booked_at: row.try_get::<Option<i64>, _>("booked_at")?.map(Timestamp),
         check_ins: parsed(row.try_get("check_ins")?)?,
+        fares: or_default(row, "fares")?,
+        former_references: or_default(row, "former_references")?,
     })
 }
 
@@ -124,7 +135,7 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Vec<Showing>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, showing, title, titles::text AS titles, starts_at, time_zone, plan, cancelled, rank,
-                    released::text AS released
+                    released::text AS released, ends_at, venue, region, prices::text AS prices
              FROM showings WHERE opening = $2"
         );
         let rows = self.rows(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
@@ -140,6 +151,10 @@ impl BookingReader for PostgresBookings {
                     cancelled: row.try_get("cancelled")?,
                     plan: plan_in(row)?,
                     released: parsed(row.try_get("released")?)?,
+                    ends_at: row.try_get::<Option<i64>, _>("ends_at")?.map(Timestamp),
+                    venue: row.try_get("venue")?,
+                    region: row.try_get("region")?,
+                    prices: or_default(row, "prices")?,
                 })
             };
             rows.iter().map(showing).collect()
@@ -240,7 +255,7 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Option<HoldView>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, ticket, showing, seats::text AS seats, state, expires_at, given, booking,
-                    hold, former_plan
+                    hold, former_plan, fares::text AS fares, slow
              FROM holds
              LEFT JOIN (SELECT opening, hold, booking FROM settlements WHERE refund IS NULL) AS booked
                        USING (opening, hold)
@@ -258,7 +273,8 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, booking, ticket, hold, showing, seats::text AS seats, cancelled,
-                    payment_reference, reference, late, booked_at, check_ins::text AS check_ins
+                    payment_reference, reference, late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
+                    former_references::text AS former_references
              FROM bookings WHERE opening = $2 AND booking = $3"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(booking.0);
@@ -273,7 +289,8 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Option<BookingView>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, booking, ticket, hold, showing, seats::text AS seats, cancelled,
-                    payment_reference, reference, late, booked_at, check_ins::text AS check_ins
+                    payment_reference, reference, late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
+                    former_references::text AS former_references
              FROM bookings WHERE opening = $2 AND reference = $3"
         );
         let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(reference.to_string());
@@ -320,6 +337,23 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<BTreeMap<ShowingId, Guests>>, ViewError> {
         let rows = self.rows(Lists(opening, partition).guests()).await?;
         decoded(rows, |rows| rows.iter().map(guests_of).collect())
+    }
+
+    async fn booked_fares(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        showing: &ShowingId,
+    ) -> Result<AsOf<Fares>, ViewError> {
+        let query = with_checkpoint!(
+            "SELECT true AS found, json_object_agg(seat, fare)::text AS fares
+             FROM bookings, jsonb_each(fares) AS priced (seat, fare)
+             WHERE opening = $2 AND showing = $3 AND fares IS NOT NULL"
+        );
+        let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showing.as_str());
+        decoded(self.rows(query).await?, |rows| {
+            rows.first().map_or(Ok(Fares::default()), |row| or_default(row, "fares"))
+        })
     }
 
     async fn seat_steps(

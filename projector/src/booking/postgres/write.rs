@@ -1,15 +1,21 @@
 //! Writing the rows of a batch, a statement for each kind.
 
+use std::collections::HashMap;
+
 use serde::Serialize;
-use sqlx::PgConnection;
-use usher_events::ids::OpeningId;
+use sqlx::{PgConnection, Row};
+use usher_events::event::TAKEOVER_GRACE_S;
+use usher_events::ids::{BookingId, OpeningId};
+use usher_events::prices::Fares;
 use usher_events::states::{BookingState, HoldState};
 use usher_log::record::Offset;
 
-use super::super::rows::{HoldPatch, Rows};
-use super::super::{BookingView, HoldView, Refund, SettlementView, StaffAction};
+use super::super::rows::Rows;
+use super::super::{BookingEdit, BookingView, HoldEdit, HoldView, Refund, SettlementView, StaffAction};
 use super::halls::Halls;
+use super::read::booking_of;
 use super::seats;
+use crate::answers::id;
 use crate::checkpoints::signed;
 use crate::tables::Fault;
 
@@ -47,19 +53,8 @@ pub(super) async fn all(connection: &mut PgConnection, halls: &Halls, rows: Rows
     if !rows.bookings.is_empty() {
         add_bookings(connection, &rows.bookings.into_iter().collect::<Vec<_>>()).await?;
     }
-    for ((opening, booking), seats) in &rows.booking_seats {
-        let update =
-            "UPDATE bookings SET seats = $3::jsonb, cancelled = $4 WHERE opening = $1 AND booking = $2";
-        let update = sqlx::query(update).bind(opening.as_str()).bind(booking.0);
-        let update = update.bind(serde_json::to_string(seats)?).bind(seats.is_empty());
-        expect(update.execute(&mut *connection).await?.rows_affected(), 1, "booking")?;
-    }
-    for ((opening, booking), check_ins) in &rows.check_ins {
-        let update =
-            "UPDATE bookings SET check_ins = check_ins || $3::jsonb WHERE opening = $1 AND booking = $2";
-        let update = sqlx::query(update).bind(opening.as_str()).bind(booking.0);
-        let update = update.bind(serde_json::to_string(check_ins)?);
-        expect(update.execute(&mut *connection).await?.rows_affected(), 1, "booking")?;
+    if !rows.booking_edits.is_empty() {
+        edit_bookings(connection, rows.booking_edits).await?;
     }
     if !rows.refunds.is_empty() {
         add_refunds(connection, &rows.refunds).await?;
@@ -104,15 +99,25 @@ pub(super) fn json<R, T: Serialize + ?Sized>(
     rows.iter().map(|row| serde_json::to_string(of(row))).collect()
 }
 
+/// Fares as the tables hold them: null for the plan's prices, as nearly always.
+fn fares_text(fares: &Fares) -> Result<Option<String>, serde_json::Error> {
+    (!fares.is_empty()).then(|| serde_json::to_string(fares)).transpose()
+}
+
+fn fares<R>(rows: &[R], of: impl Fn(&R) -> &Fares) -> Result<Vec<Option<String>>, serde_json::Error> {
+    rows.iter().map(|row| fares_text(of(row))).collect()
+}
+
 async fn add_holds(
     connection: &mut PgConnection,
     rows: &[((OpeningId, usher_events::ids::HoldId), HoldView)],
 ) -> Result<(), Fault> {
     let insert = sqlx::query(
-        "INSERT INTO holds (opening, hold, ticket, showing, seats, state, expires_at, given)
-         SELECT opening, hold, ticket, showing, seats::jsonb, state, expires_at, given
-         FROM UNNEST($1::text[], $2::uuid[], $3::bytea[], $4::text[], $5::text[], $6::smallint[], $7::bigint[], $8::bigint[])
-              AS new (opening, hold, ticket, showing, seats, state, expires_at, given)",
+        "INSERT INTO holds (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow)
+         SELECT opening, hold, ticket, showing, seats::jsonb, state, expires_at, given, fares::jsonb, slow
+         FROM UNNEST($1::text[], $2::uuid[], $3::bytea[], $4::text[], $5::text[], $6::smallint[], $7::bigint[], $8::bigint[],
+                     $9::text[], $10::boolean[])
+              AS new (opening, hold, ticket, showing, seats, state, expires_at, given, fares, slow)",
     );
     let insert = insert
         .bind(column(rows, |((opening, _), _)| opening.to_string()))
@@ -122,24 +127,34 @@ async fn add_holds(
         .bind(json(rows, |(_, hold)| &hold.seats[..])?)
         .bind(column(rows, |(_, hold)| hold_code(hold.state)))
         .bind(column(rows, |(_, hold)| hold.expires_at.at.0))
-        .bind(column(rows, |(_, hold)| signed(hold.expires_at.given)));
+        .bind(column(rows, |(_, hold)| signed(hold.expires_at.given)))
+        .bind(fares(rows, |(_, hold)| &hold.fares)?)
+        .bind(column(rows, |(_, hold)| hold.slow));
     insert.execute(connection).await?;
     Ok(())
 }
 
 async fn change_holds(
     connection: &mut PgConnection,
-    rows: &[((OpeningId, usher_events::ids::HoldId), HoldPatch)],
+    rows: &[((OpeningId, usher_events::ids::HoldId), HoldEdit)],
 ) -> Result<(), Fault> {
-    let seats = rows.iter().map(|(_, patch)| patch.seats.as_ref().map(serde_json::to_string).transpose());
+    let seats = rows
+        .iter()
+        .map(|(_, patch)| patch.seats.as_ref().map(|(seats, _)| serde_json::to_string(seats)).transpose());
+    let fares =
+        rows.iter().map(|(_, patch)| patch.seats.as_ref().map_or(Ok(None), |(_, fares)| fares_text(fares)));
     let update = sqlx::query(
         "UPDATE holds SET
              state = COALESCE(new.state, holds.state),
              seats = COALESCE(new.seats::jsonb, holds.seats),
-             expires_at = COALESCE(new.expires_at, holds.expires_at),
+             fares = CASE WHEN new.seats IS NULL THEN holds.fares ELSE new.fares::jsonb END,
+             slow = COALESCE(new.slow, holds.slow),
+             expires_at = GREATEST(COALESCE(new.expires_at, holds.expires_at),
+                                   CASE WHEN COALESCE(new.given, holds.given) < new.takeover THEN new.floor END),
              given = COALESCE(new.given, holds.given)
-         FROM UNNEST($1::text[], $2::uuid[], $3::smallint[], $4::text[], $5::bigint[], $6::bigint[])
-              AS new (opening, hold, state, seats, expires_at, given)
+         FROM UNNEST($1::text[], $2::uuid[], $3::smallint[], $4::text[], $5::bigint[], $6::bigint[], $7::text[],
+                     $8::boolean[], $9::bigint[], $10::bigint[])
+              AS new (opening, hold, state, seats, expires_at, given, fares, slow, takeover, floor)
          WHERE holds.opening = new.opening AND holds.hold = new.hold",
     );
     let update = update
@@ -148,7 +163,13 @@ async fn change_holds(
         .bind(column(rows, |(_, patch)| patch.state.map(hold_code)))
         .bind(seats.collect::<Result<Vec<_>, _>>()?)
         .bind(column(rows, |(_, patch)| patch.expires_at.map(|deadline| deadline.at.0)))
-        .bind(column(rows, |(_, patch)| patch.expires_at.map(|deadline| signed(deadline.given))));
+        .bind(column(rows, |(_, patch)| patch.expires_at.map(|deadline| signed(deadline.given))))
+        .bind(fares.collect::<Result<Vec<_>, _>>()?)
+        .bind(column(rows, |(_, patch)| patch.slow))
+        .bind(column(rows, |(_, patch)| patch.ended_under.map(|takeover| signed(takeover.offset))))
+        .bind(column(rows, |(_, patch)| {
+            patch.ended_under.map(|takeover| takeover.at.plus_s(TAKEOVER_GRACE_S).0)
+        }));
     expect(update.execute(connection).await?.rows_affected(), rows.len(), "hold")
 }
 
@@ -158,13 +179,13 @@ async fn add_bookings(
 ) -> Result<(), Fault> {
     let insert = sqlx::query(
         "INSERT INTO bookings (opening, booking, ticket, hold, showing, seats, cancelled, payment_reference, late,
-                               reference, booked_at)
+                               reference, booked_at, fares)
          SELECT opening, booking, ticket, hold, showing, seats::jsonb, cancelled, payment_reference, late, reference,
-                booked_at
+                booked_at, fares::jsonb
          FROM UNNEST($1::text[], $2::uuid[], $3::bytea[], $4::uuid[], $5::text[], $6::text[], $7::boolean[], $8::text[], $9::boolean[],
-                     $10::text[], $11::bigint[])
+                     $10::text[], $11::bigint[], $12::text[])
               AS new (opening, booking, ticket, hold, showing, seats, cancelled, payment_reference, late, reference,
-                      booked_at)",
+                      booked_at, fares)",
     );
     let insert = insert
         .bind(column(rows, |((opening, _), _)| opening.to_string()))
@@ -177,8 +198,65 @@ async fn add_bookings(
         .bind(column(rows, |(_, booking)| booking.payment_reference.to_string()))
         .bind(column(rows, |(_, booking)| booking.late))
         .bind(column(rows, |(_, booking)| booking.reference.clone()))
-        .bind(column(rows, |(_, booking)| booking.booked_at.map(|at| at.0)));
+        .bind(column(rows, |(_, booking)| booking.booked_at.map(|at| at.0)))
+        .bind(fares(rows, |(_, booking)| &booking.fares)?);
     insert.execute(connection).await?;
+    Ok(())
+}
+
+/// Reads the bookings, edits them as the views in memory do, and writes them back.
+async fn edit_bookings(
+    connection: &mut PgConnection,
+    mut edits: HashMap<(OpeningId, BookingId), Vec<BookingEdit>>,
+) -> Result<(), Fault> {
+    let (openings, ids): (Vec<_>, Vec<_>) =
+        edits.keys().map(|(opening, booking)| (opening.to_string(), booking.0)).unzip();
+    let query = sqlx::query(
+        "SELECT opening, booking, ticket, hold, showing, seats::text AS seats, cancelled, payment_reference, reference,
+                late, booked_at, check_ins::text AS check_ins, fares::text AS fares,
+                former_references::text AS former_references
+         FROM UNNEST($1::text[], $2::uuid[]) AS asked (opening, booking) JOIN bookings USING (opening, booking)",
+    );
+    let found = query.bind(openings).bind(ids).fetch_all(&mut *connection).await?;
+    expect(found.len() as u64, edits.len(), "booking")?;
+    let mut rows = Vec::with_capacity(found.len());
+    for row in found {
+        let (opening, mut booking) = (id(OpeningId::new(row.try_get("opening")?))?, booking_of(&row)?);
+        let own = edits.remove(&(opening.clone(), booking.booking)).unwrap_or_default();
+        own.into_iter().for_each(|edit| booking.edit(edit));
+        rows.push((opening, booking));
+    }
+    let update = sqlx::query(
+        "UPDATE bookings SET seats = new.seats::jsonb, cancelled = new.cancelled, reference = new.reference,
+             check_ins = new.check_ins::jsonb, fares = new.fares::jsonb, seats_in = new.seats_in, scans = new.scans,
+             former_references = nullif(new.former, '[]')::jsonb
+         FROM UNNEST($1::text[], $2::uuid[], $3::text[], $4::boolean[], $5::text[], $6::text[], $7::text[], $8::bigint[],
+                     $9::bigint[], $10::text[])
+              AS new (opening, booking, seats, cancelled, reference, check_ins, fares, seats_in, scans, former)
+         WHERE bookings.opening = new.opening AND bookings.booking = new.booking",
+    );
+    // A projector of 0.2.0 may still add check-ins of whole bookings, and would leave these counts stale.
+    let if_by_seat = |count: fn(&BookingView) -> usize| {
+        column(&rows, |(_, booking)| {
+            booking
+                .check_ins
+                .iter()
+                .any(|known| !known.seats.is_empty())
+                .then(|| signed(count(booking) as u64))
+        })
+    };
+    let update = update
+        .bind(column(&rows, |(opening, _)| opening.to_string()))
+        .bind(column(&rows, |(_, booking)| booking.booking.0))
+        .bind(json(&rows, |(_, booking)| &booking.seats)?)
+        .bind(column(&rows, |(_, booking)| booking.state == BookingState::Cancelled))
+        .bind(column(&rows, |(_, booking)| booking.reference.clone()))
+        .bind(json(&rows, |(_, booking)| &booking.check_ins)?)
+        .bind(fares(&rows, |(_, booking)| &booking.fares)?)
+        .bind(if_by_seat(BookingView::seats_in))
+        .bind(if_by_seat(BookingView::scans))
+        .bind(json(&rows, |(_, booking)| &booking.former_references)?);
+    update.execute(connection).await?;
     Ok(())
 }
 
@@ -222,10 +300,11 @@ async fn add_staff_actions(
 
 async fn add_refunds(connection: &mut PgConnection, rows: &[(OpeningId, Refund)]) -> Result<(), Fault> {
     let insert = sqlx::query(
-        "INSERT INTO refunds (opening, booking, seats_left, payment_reference, hold, cancelled, due_at)
-         SELECT opening, booking, seats_left, payment_reference, hold, nullif(cancelled, 'null')::jsonb, due_at
-         FROM UNNEST($1::text[], $2::uuid[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[])
-              AS new (opening, booking, seats_left, payment_reference, hold, cancelled, due_at)
+        "INSERT INTO refunds (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares)
+         SELECT opening, booking, seats_left, payment_reference, hold, nullif(cancelled, 'null')::jsonb, due_at,
+                fares::jsonb
+         FROM UNNEST($1::text[], $2::uuid[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[], $8::text[])
+              AS new (opening, booking, seats_left, payment_reference, hold, cancelled, due_at, fares)
          ON CONFLICT DO NOTHING",
     );
     let insert = insert
@@ -234,8 +313,9 @@ async fn add_refunds(connection: &mut PgConnection, rows: &[(OpeningId, Refund)]
         .bind(column(rows, |(_, due)| i64::from(due.refund.seats_left)))
         .bind(column(rows, |(_, due)| due.payment_reference.to_string()))
         .bind(column(rows, |(_, due)| due.unbooked.map(|(hold, _)| hold.0)))
-        .bind(json(rows, |(_, due)| &due.cancelled)?)
-        .bind(column(rows, |(_, due)| due.due_at.0));
+        .bind(json(rows, |(_, due)| &due.seats)?)
+        .bind(column(rows, |(_, due)| due.due_at.0))
+        .bind(fares(rows, |(_, due)| &due.fares)?);
     insert.execute(connection).await?;
     Ok(())
 }

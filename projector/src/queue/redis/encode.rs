@@ -200,6 +200,7 @@ impl<'a> Group<'a> {
                 self.set([
                     field("title", &status.title)?,
                     field("titles", &status.titles)?,
+                    field("poster", &status.poster)?,
                     field("state", &status.state)?,
                     field("opens_at", &status.opens_at)?,
                     field("drains_at", &status.drains_at)?,
@@ -208,9 +209,10 @@ impl<'a> Group<'a> {
                     field("draw", &status.draw)?,
                 ]);
             }
-            StatusPatch::Rescheduled { title, titles, opens_at, drains_at, closes_at } => self.set([
+            StatusPatch::Rescheduled { title, titles, poster, opens_at, drains_at, closes_at } => self.set([
                 field("title", title)?,
                 field("titles", titles)?,
+                field("poster", poster)?,
                 field("opens_at", opens_at)?,
                 field("drains_at", drains_at)?,
                 field("closes_at", closes_at)?,

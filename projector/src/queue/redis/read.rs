@@ -113,6 +113,7 @@ fn status(
     Ok(OpeningStatus {
         title: field(fields, "title")?,
         titles: field(fields, "titles")?,
+        poster: field(fields, "poster")?,
         state: field(fields, "state")?,
         opens_at: field(fields, "opens_at")?,
         drains_at: field(fields, "drains_at")?,

@@ -1,0 +1,210 @@
+//! A command's id and name.
+
+use usher_events::ids::{CommandId, ExtensionId, Hash, OpeningId};
+use usher_events::time::Timestamp;
+use uuid::Uuid;
+
+use super::Command;
+
+/// Where a command's id comes from.
+enum IdFrom {
+    /// It is that of what the client named.
+    Resource(Uuid),
+    /// The sender chose it: an `Idempotency-Key`.
+    Sender,
+    /// It is made from what is asked.
+    WhatIsAsked,
+    /// It is made from the opening's id, by [`schedule_id`].
+    Opening,
+}
+
+impl Command {
+    /// Where its id comes from.
+    fn id_from(&self) -> IdFrom {
+        match self {
+            Self::Schedule(_) => IdFrom::Opening,
+            Self::AdmitByHand { admission, .. } => IdFrom::Resource(admission.0),
+            Self::Hold { hold, .. } | Self::HoldBest { hold, .. } => IdFrom::Resource(hold.0),
+            Self::Extend { extension, .. } => IdFrom::Resource(extension.0),
+            Self::StartPayment { payment, .. } => IdFrom::Resource(payment.0),
+            Self::Confirm { booking, .. } => IdFrom::Resource(booking.0),
+            Self::CheckIn { check_in, .. } => IdFrom::Resource(check_in.0),
+            Self::Reschedule { .. }
+            | Self::ChangeShowing { .. }
+            | Self::BlockSeats { .. }
+            | Self::UnblockSeats { .. }
+            | Self::ChangePolicy { .. }
+            | Self::SetMessage { .. }
+            | Self::Swap { .. }
+            | Self::Move { .. }
+            | Self::ReplaceCode { .. }
+            | Self::Pause
+            | Self::Resume
+            | Self::Drain
+            | Self::Close => IdFrom::Sender,
+            Self::AddPlan { .. }
+            | Self::AddShowing { .. }
+            | Self::CallOff { .. }
+            | Self::BringBeacon { .. }
+            | Self::Join { .. }
+            | Self::JoinAs { .. }
+            | Self::Leave { .. }
+            | Self::Enter { .. }
+            | Self::LeaveWindow { .. }
+            | Self::AskWhenOver
+            | Self::AskSubjects
+            | Self::AskTicket { .. }
+            | Self::AskReceipt { .. }
+            | Self::AskBooking { .. }
+            | Self::AskCalled { .. }
+            | Self::EndPayment { .. }
+            | Self::Release { .. }
+            | Self::Cancel { .. }
+            | Self::UndoCheckIn { .. }
+            | Self::PayBack { .. }
+            | Self::CloseLobby { .. }
+            | Self::HoldDraw(_)
+            | Self::Open
+            | Self::AdmitNext
+            | Self::ExpireAdmissions
+            | Self::EndVisits
+            | Self::ExpireHolds
+            | Self::ExtendForPayment { .. }
+            | Self::OpenSeats
+            | Self::GoAway { .. }
+            | Self::Return { .. }
+            | Self::DrainOnTime
+            | Self::CloseOnTime
+            | Self::CountRefusals { .. } => IdFrom::WhatIsAsked,
+        }
+    }
+
+    /// The id of a command whose resource the client named, or that can
+    /// happen only once to it; none where an `Idempotency-Key` is needed.
+    pub fn own_id(&self, digest: &Hash) -> Option<CommandId> {
+        match self.id_from() {
+            IdFrom::Resource(id) => Some(CommandId(id)),
+            IdFrom::WhatIsAsked => Some(derived_id(digest)),
+            IdFrom::Sender | IdFrom::Opening => None,
+        }
+    }
+
+    /// Whether its id was chosen by whoever sent it, and so is taken for
+    /// whatever else comes with it. Ids that are made from what is asked can
+    /// be foreseen: who takes one of them first must be in nobody's way.
+    pub(crate) fn has_chosen_id(&self) -> bool {
+        matches!(self.id_from(), IdFrom::Resource(_) | IdFrom::Sender)
+    }
+
+    /// A timer's id: made from what is due and when.
+    pub fn timer_id(&self, opening: &OpeningId, due: Timestamp) -> CommandId {
+        let mut hasher = blake3::Hasher::new();
+        hasher.update(opening.as_str().as_bytes()).update(b"\0").update(self.name().as_bytes());
+        hasher.update(&due.0.to_le_bytes());
+        // All bookings of a showing are due at once.
+        if let Self::CallOff { booking } = self {
+            hasher.update(booking.0.as_bytes());
+        }
+        derived_id(&Hash(hasher.finalize().into()))
+    }
+
+    /// The command's name, as logs and the `actor` of timers show it.
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Schedule(_) => "schedule",
+            Self::Reschedule { .. } => "reschedule",
+            Self::AddPlan { .. } => "add-plan",
+            Self::AddShowing { .. } => "add-showing",
+            Self::ChangeShowing { .. } => "change-showing",
+            Self::BlockSeats { .. } => "block-seats",
+            Self::UnblockSeats { .. } => "unblock-seats",
+            Self::CallOff { .. } => "call-off",
+            Self::ChangePolicy { .. } => "change-policy",
+            Self::SetMessage { .. } => "set-message",
+            Self::Pause => "pause",
+            Self::Resume => "resume",
+            Self::Drain => "drain",
+            Self::Close => "close",
+            Self::BringBeacon { .. } => "bring-beacon",
+            Self::Join { .. } => "join",
+            Self::JoinAs { .. } => "join-as",
+            Self::Leave { .. } => "leave",
+            Self::Enter { .. } => "enter",
+            Self::LeaveWindow { .. } => "leave-window",
+            Self::OpenSeats => "open-seats",
+            Self::AskWhenOver => "ask-when-over",
+            Self::AskSubjects => "ask-subjects",
+            Self::AskTicket { .. } => "ask-ticket",
+            Self::AskReceipt { .. } => "ask-receipt",
+            Self::AskBooking { .. } => "ask-booking",
+            Self::AskCalled { .. } => "ask-called",
+            Self::AdmitByHand { .. } => "admit-by-hand",
+            Self::Hold { .. } => "hold",
+            Self::HoldBest { .. } => "hold-best",
+            Self::Swap { .. } => "swap",
+            Self::Extend { .. } => "extend",
+            Self::StartPayment { .. } => "start-payment",
+            Self::EndPayment { .. } => "end-payment",
+            Self::Release { .. } => "release",
+            Self::Confirm { .. } => "confirm",
+            Self::Cancel { .. } => "cancel",
+            Self::Move { .. } => "move",
+            Self::CheckIn { .. } => "check-in",
+            Self::UndoCheckIn { .. } => "undo-check-in",
+            Self::ReplaceCode { .. } => "replace-code",
+            Self::PayBack { .. } => "pay-back",
+            Self::CloseLobby { .. } => "close-lobby",
+            Self::HoldDraw(_) => "draw",
+            Self::Open => "open",
+            Self::AdmitNext => "admit",
+            Self::ExpireAdmissions => "expire-admissions",
+            Self::EndVisits => "end-visits",
+            Self::ExpireHolds => "expire-holds",
+            Self::ExtendForPayment { .. } => "extend-for-payment",
+            Self::GoAway { .. } => "go-away",
+            Self::Return { .. } => "return",
+            Self::DrainOnTime => "drain-on-time",
+            Self::CloseOnTime => "close-on-time",
+            Self::CountRefusals { .. } => "count-refusals",
+        }
+    }
+
+    /// Whether an accepted one is remembered by its id. What a ticket's own
+    /// state tells, and what timers do, need not be.
+    pub(crate) fn is_remembered(event: &usher_events::event::Event) -> bool {
+        use usher_events::event::Event::*;
+        !matches!(
+            event,
+            VisitorJoined(_)
+                | TicketMoved(_)
+                | VisitorLeft(_)
+                | VisitorsReturned(_)
+                | VisitorsWentAway(_)
+                | VisitorEntered(_)
+                | VisitsEnded(_)
+                | LobbyClosed(_)
+                | DrawHeld(_)
+                | OpeningOpened(_)
+                | AdmissionsExpired(_)
+                | HoldsExpired(_)
+                | HoldReleased(_)
+                | PaymentEnded(_)
+                | RefundPaid(_)
+                | RefusalsCounted(_)
+        ) && !matches!(event, SeatsUnblocked(unblocked) if !unblocked.by_hand)
+            && !matches!(event, VisitorsAdmitted(admitted) if admitted.admission.is_none())
+            && !matches!(event, HoldExtended(extended) if extended.extension == ExtensionId::FOR_PAYMENT)
+    }
+}
+
+/// The id of the command that schedules `opening`: an opening's id is never
+/// reused, so it is made from that alone.
+pub fn schedule_id(opening: &OpeningId) -> CommandId {
+    derived_id(&Hash(blake3::hash(opening.as_str().as_bytes()).into()))
+}
+
+fn derived_id(digest: &Hash) -> CommandId {
+    let mut bytes = [0; 16];
+    bytes.copy_from_slice(&digest.0[..16]);
+    CommandId(Uuid::new_v8(bytes))
+}

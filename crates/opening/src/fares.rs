@@ -1,0 +1,81 @@
+//! What seats cost: the current price when they are chosen, and that price from then on.
+
+use std::collections::BTreeMap;
+
+use usher_events::ids::SeatId;
+use usher_events::plan::{Money, SeatLabel, Showing};
+use usher_events::prices::Fares;
+
+use super::holds::Hold;
+use super::seats::Hall;
+use super::{Opening, Refusal};
+
+/// The most seats with a price of their own in a showing. Every waiting page loads these.
+const MAX_SEAT_PRICES: usize = 2_000;
+
+impl Opening {
+    /// The fares of `seats` in the showing at `at`. Seats of the `swapped` hold keep theirs, unless their ticket
+    /// type changes.
+    pub(super) fn fares(
+        &self,
+        at: usize,
+        seats: &[u32],
+        ticket_types: &BTreeMap<SeatId, String>,
+        swapped: Option<&Hold>,
+    ) -> Result<Fares, Refusal> {
+        let (hall, prices) =
+            (self.hall_of(at).ok_or(Refusal::UnknownPlan)?, &self.showings[at].showing.prices);
+        let mut fares = swapped.map(|hold| hold.fares.clone()).unwrap_or_default();
+        if prices.is_empty() && hall.prices.ticket_types.is_empty() && ticket_types.is_empty() {
+            return Ok(fares);
+        }
+        let invalid = |seat: &SeatId, problem| Refusal::invalid(format!("ticket_types.{seat}"), problem);
+        if let Some(seat) =
+            ticket_types.keys().find(|seat| hall.find(seat).is_none_or(|at| !seats.contains(&at)))
+        {
+            return Err(invalid(seat, "this seat is not in `seats`".to_owned()));
+        }
+        for (index, place) in seats.iter().zip(hall.places(seats.iter().copied())) {
+            let asked = ticket_types.get(&place.seat).map(String::as_str);
+            let kept = swapped.filter(|hold| hold.seats.contains(index)).map(|hold| hold.fares.of(&place));
+            if kept.is_some_and(|kept| asked.is_none() || kept.ticket_type.as_deref() == asked) {
+                continue;
+            }
+            let unknown =
+                || format!("the ticket type `{}` is not sold for this seat", asked.unwrap_or_default());
+            let fare = prices.fare(&hall.prices, &place.seat, &place.category, asked);
+            fares.set(&place, fare.ok_or_else(|| invalid(&place.seat, unknown()))?);
+        }
+        Ok(fares)
+    }
+
+    /// A hold's seats with their prices in the plan, also if the showing has left that plan.
+    pub(super) fn plan_places(&self, hold: &Hold) -> Vec<SeatLabel> {
+        let here = self.hall_of(hold.showing as usize).filter(|_| !hold.seats.is_empty());
+        here.map_or_else(|| hold.former_places.to_vec(), |hall| hall.places(hold.seats.iter().copied()))
+    }
+
+    /// The total of some seats of a hold's showing.
+    pub(super) fn total(&self, hold: &Hold, seats: &[SeatId], fares: &Fares) -> Option<Money> {
+        let hall = self.hall_of(hold.showing as usize);
+        fares.total(seats, |seat| match hold.former_places.iter().find(|place| place.seat == *seat) {
+            Some(former) => former.price.clone(),
+            None => hall?.places(hall?.find(seat)).pop()?.price,
+        })
+    }
+}
+
+/// A showing's prices must fit its hall.
+pub(super) fn check_prices(field: &str, showing: &Showing, hall: &Hall) -> Result<(), Refusal> {
+    if showing.prices.is_empty() {
+        return Ok(());
+    }
+    if showing.prices.seat_prices.len() > MAX_SEAT_PRICES {
+        let problem = format!("expected at most {MAX_SEAT_PRICES} seats; use categories for more");
+        return Err(Refusal::invalid(format!("{field}.seat_prices"), problem));
+    }
+    let has_category = |name: &str| hall.floor.category(name).is_some();
+    let faults = showing.prices.faults(&hall.prices, |seat| hall.find(seat).is_some(), has_category);
+    let first = faults.into_iter().next().map(|fault| fault.within(field));
+    first.map_or(Ok(()), |fault| Err(Refusal::invalid(fault.path, fault.problem)))
+}

@@ -1,0 +1,185 @@
+//! What an opening's texts, times, plans and policy must be when they are given.
+
+use garde::Validate;
+use jiff::tz::TimeZone;
+use usher_events::event::Beacon;
+use usher_events::plan::{Plan, Showing, Titles};
+use usher_events::policy::Policy;
+use usher_events::text;
+use usher_events::time::Timestamp;
+
+use crate::{Refusal, quicknet};
+
+/// The most showings of one opening.
+const MAX_SHOWINGS: usize = 500;
+/// The most plans of one opening: each of its showings may have a hall of its own.
+const MAX_PLANS: usize = MAX_SHOWINGS;
+/// The most seats of all plans of one opening: 150 houses with eight halls each.
+const MAX_SEATS_OF_PLANS: usize = 500_000;
+/// The most seats of all its showings, each with those of its plan: a season
+/// of a hundred games in the largest stadium. Each takes some ten bytes.
+const MAX_SEATS_OF_SHOWINGS: usize = 10_000_000;
+/// The most languages that a title is in.
+const MAX_LANGUAGES: usize = 20;
+/// The longest title or message, in characters.
+const MAX_TEXT: usize = 2_000;
+
+pub(crate) fn check_text(field: &str, text: &str) -> Result<(), Refusal> {
+    if text.trim().is_empty() {
+        return Err(Refusal::invalid(field, "expected a string"));
+    }
+    if text.chars().count() > MAX_TEXT {
+        return Err(Refusal::invalid(field, format!("longer than {MAX_TEXT} characters")));
+    }
+    text::fault(text).map_or(Ok(()), |fault| Err(Refusal::invalid(field, fault)))
+}
+
+pub(crate) fn check_time(field: &str, time: Timestamp) -> Result<(), Refusal> {
+    time.fault().map_or(Ok(()), |fault| Err(Refusal::invalid(field, fault)))
+}
+
+/// `path` is where the request has the showing's fields.
+pub(crate) fn check_showing(path: &str, showing: &Showing) -> Result<(), Refusal> {
+    let field = |name: &str| format!("{path}{name}");
+    check_text(&field("title"), &showing.title)?;
+    check_titles(&field("titles"), &showing.titles)?;
+    check_time_zone(&field("time_zone"), showing)?;
+    check_time(&field("starts_at"), showing.starts_at)?;
+    if let Some(ends_at) = showing.ends_at {
+        check_time(&field("ends_at"), ends_at)?;
+        if ends_at <= showing.starts_at {
+            return Err(Refusal::invalid(field("ends_at"), "must be after `starts_at`"));
+        }
+    }
+    let mut places = [("venue", &showing.venue), ("region", &showing.region)].into_iter();
+    places.try_for_each(|(name, text)| text.as_ref().map_or(Ok(()), |text| check_text(&field(name), text)))
+}
+
+/// Pages load images only over HTTPS.
+pub(crate) fn check_poster(url: Option<&String>) -> Result<(), Refusal> {
+    let Some(url) = url else { return Ok(()) };
+    check_text("poster", url)?;
+    let host = url.strip_prefix("https://").and_then(|rest| rest.split(['/', '?', '#']).next());
+    if host.is_none_or(|host| host.is_empty() || host.contains('@')) || url.contains(char::is_whitespace) {
+        return Err(Refusal::invalid(
+            "poster",
+            "expected an image's URL like `https://example.com/poster.jpg`",
+        ));
+    }
+    Ok(())
+}
+
+/// Each is named by its language, as browsers name them: `ko`, `zh-Hant`.
+pub(crate) fn check_titles(field: &str, titles: &Titles) -> Result<(), Refusal> {
+    check_most(field, titles.len(), "languages", MAX_LANGUAGES)?;
+    for (tag, title) in titles {
+        let mut parts = tag.split('-');
+        let language = parts.next().unwrap_or_default();
+        let is_part =
+            |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric());
+        let is_tag = matches!(language.len(), 2 | 3) && language.bytes().all(|b| b.is_ascii_lowercase());
+        if !is_tag || tag.len() > 35 || !parts.all(is_part) {
+            let problem = format!("`{tag}` is not a language tag like `ko` or `zh-Hant`");
+            return Err(Refusal::invalid(field, problem));
+        }
+        check_text(&format!("{field}.{tag}"), title)?;
+    }
+    Ok(())
+}
+
+/// Browsers and calendars know the names of the time zone database alone.
+fn check_time_zone(field: &str, showing: &Showing) -> Result<(), Refusal> {
+    let Some(name) = &showing.time_zone else { return Ok(()) };
+    let known = TimeZone::get(name).is_ok_and(|zone| zone.iana_name().is_some());
+    let unknown = || Refusal::invalid(field, format!("`{name}` is not a time zone like `Asia/Seoul`"));
+    if known { Ok(()) } else { Err(unknown()) }
+}
+
+pub(crate) fn check_times(
+    now: Timestamp,
+    opens_at: Timestamp,
+    drains_at: Option<Timestamp>,
+    closes_at: Timestamp,
+) -> Result<(), Refusal> {
+    check_time("opens_at", opens_at)?;
+    if closes_at <= opens_at {
+        return Err(Refusal::invalid("closes_at", "must be after `opens_at`"));
+    }
+    if closes_at <= now {
+        return Err(Refusal::invalid("closes_at", "this time has passed"));
+    }
+    if drains_at.is_some_and(|drains_at| drains_at <= opens_at || drains_at > closes_at) {
+        return Err(Refusal::invalid("drains_at", "must be after `opens_at` and not after `closes_at`"));
+    }
+    Ok(())
+}
+
+/// Only what can be verified is taken, and only what nobody knows before the
+/// lobby is closed.
+pub(crate) fn check_beacon(
+    beacon: &Beacon,
+    opens_at: Timestamp,
+    closes_at: Timestamp,
+) -> Result<(), Refusal> {
+    if beacon.source != quicknet::SOURCE {
+        return Err(Refusal::invalid("beacon.source", format!("expected `{}`", quicknet::SOURCE)));
+    }
+    let Some(round_at) = quicknet::time_of(beacon.round) else {
+        return Err(Refusal::invalid("beacon.round", "this round will never be published"));
+    };
+    if beacon.round_at != round_at {
+        return Err(Refusal::invalid("beacon.round_at", format!("this round is published at {round_at}")));
+    }
+    if round_at <= opens_at {
+        return Err(Refusal::invalid("beacon.round_at", "the round must be published after `opens_at`"));
+    }
+    if round_at >= closes_at {
+        return Err(Refusal::invalid("beacon.round_at", "the round must be published before `closes_at`"));
+    }
+    Ok(())
+}
+
+/// What an opening costs in memory, in its writer and in the views, follows
+/// from the seats of its plans and of its showings. Each start needs it again,
+/// so it is bounded where it is asked for; folding takes what there is.
+pub(crate) fn check_plans(field: &str, plans: usize, seats: usize) -> Result<(), Refusal> {
+    check_most(field, plans, "plans", MAX_PLANS)?;
+    check_most(field, seats, "seats in all its plans", MAX_SEATS_OF_PLANS)
+}
+
+/// The same of its showings.
+pub(crate) fn check_showings(field: &str, showings: usize, seats: usize) -> Result<(), Refusal> {
+    check_most(field, showings, "showings", MAX_SHOWINGS)?;
+    check_most(field, seats, "seats in all its showings", MAX_SEATS_OF_SHOWINGS)
+}
+
+fn check_most(field: &str, asked: usize, what: &str, most: usize) -> Result<(), Refusal> {
+    let problem = || {
+        format!(
+            "the opening would have {asked} {what}, but the limit is {most}; put the rest into another \
+             opening"
+        )
+    };
+    if asked > most { Err(Refusal::invalid(field, problem())) } else { Ok(()) }
+}
+
+/// `seating` and `details` are where the request has the two parts of a plan.
+pub(crate) fn check_plan(plan: &Plan, seating: &str, details: &str) -> Result<(), Refusal> {
+    plan.check().map_err(|error| {
+        let field = match error.path.strip_prefix("details") {
+            Some(rest) => format!("{details}{rest}"),
+            None if error.path == "." => seating.trim_end_matches('.').to_owned(),
+            None => format!("{seating}{}", error.path),
+        };
+        Refusal::invalid(field, error.problem)
+    })
+}
+
+pub(crate) fn check_policy(policy: &Policy) -> Result<(), Refusal> {
+    let report = policy.validate();
+    let first = report.as_ref().err().and_then(|report| report.iter().next());
+    match first {
+        Some((path, error)) => Err(Refusal::invalid(format!("policy.{path}"), error.to_string())),
+        None => Ok(()),
+    }
+}

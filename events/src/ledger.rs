@@ -1,0 +1,368 @@
+//! The seat ledger: what each event does to seats and money.
+//!
+//! Views, analytics, histories, webhooks, exports and reports read these entries and never the hold and booking
+//! events themselves. The aggregate and the audit's rule checker do not use the ledger, so they can check it.
+//!
+//! An event's entries depend on that event alone, so a projection can resume anywhere without state of its own.
+
+use crate::event::{CheckInUndone, Event, RefundReason, ReleasedHold};
+use crate::ids::{
+    ActedBy, BookingId, CheckInId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
+};
+use crate::prices::{Fare, Fares};
+use crate::states::SeatState;
+use crate::time::Timestamp;
+use crate::writer_events;
+
+/// A check-in at a door.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Scan<'a> {
+    /// Its id.
+    pub check_in: CheckInId,
+    /// The door's name.
+    pub door: &'a str,
+    /// When the guests came in.
+    pub at: Timestamp,
+}
+
+/// Why an entry was made.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Cause<'a> {
+    /// Taken off sale, for this reason.
+    Blocked(&'a str),
+    /// Put on sale.
+    Unblocked,
+    /// A hold began.
+    Held,
+    /// A hold gave these seats up. `Swapped` follows.
+    SwappedOut,
+    /// All seats of a hold after a swap.
+    Swapped,
+    /// A hold has a later deadline.
+    Extended,
+    /// A payment began. With a deadline it is a slow one.
+    PaymentStarted,
+    /// A payment failed. With a deadline it was the last slow one.
+    PaymentEnded,
+    /// A hold was released, or ended with its visit.
+    Released,
+    /// A hold expired.
+    Expired,
+    /// A hold became a booking.
+    Booked {
+        /// Whether the hold had expired.
+        late: bool,
+    },
+    /// A booking left these seats. `MovedTo` follows.
+    MovedFrom {
+        /// Why they are blocked now; none if they are on sale.
+        blocked: Option<&'a str>,
+    },
+    /// A booking took these seats, each for the seat at the same index of `MovedFrom`.
+    MovedTo,
+    /// Booked seats were cancelled.
+    Cancelled,
+    /// A payment booked nothing. Without seats, it was for the hold's.
+    Unbooked(RefundReason),
+    /// A refund was paid.
+    Refunded,
+    /// Guests came in. Without seats, it was the whole booking.
+    CheckedIn(Scan<'a>),
+    /// Staff undid that.
+    CheckInUndone(Scan<'a>),
+    /// A booking has a new reference and door code.
+    CodeReplaced,
+}
+
+/// One thing that happened to seats of one showing, or to a payment for them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Entry<'a> {
+    /// What happened.
+    pub cause: Cause<'a>,
+    /// Who did it, if the reader passed that on.
+    pub actor: Option<ActedBy<'a>>,
+    /// None where the event names only a hold or a refund.
+    pub showing: Option<&'a ShowingId>,
+    /// The seats that it is about.
+    pub seats: &'a [SeatId],
+    /// All seats of the hold or booking afterwards, where the entry changes them.
+    pub remaining: &'a [SeatId],
+    /// The prices at that time. Seats that are not listed cost what their plan says.
+    pub fares: &'a Fares,
+    /// Whose seats.
+    pub ticket: Option<Ticket>,
+    /// The hold, unless the entry is about an existing booking.
+    pub hold: Option<HoldId>,
+    /// The hold's new deadline.
+    pub deadline: Option<Timestamp>,
+    /// The booking, or the id under which one was requested.
+    pub booking: Option<BookingId>,
+    /// The booking's new reference.
+    pub reference: Option<&'a str>,
+    /// The shop's payment.
+    pub payment: Option<&'a PaymentReference>,
+    /// The refund that is due, or was paid.
+    pub refund: Option<RefundId>,
+}
+
+static PLAN_PRICES: Fares = Fares(std::collections::BTreeMap::new());
+
+impl<'a> Entry<'a> {
+    fn new(cause: Cause<'a>) -> Self {
+        Self {
+            cause,
+            actor: None,
+            showing: None,
+            seats: &[],
+            remaining: &[],
+            fares: &PLAN_PRICES,
+            ticket: None,
+            hold: None,
+            deadline: None,
+            booking: None,
+            reference: None,
+            payment: None,
+            refund: None,
+        }
+    }
+
+    fn of_hold(cause: Cause<'a>, ticket: Ticket, hold: HoldId) -> Self {
+        Self { ticket: Some(ticket), hold: Some(hold), ..Self::new(cause) }
+    }
+
+    fn of_booking(cause: Cause<'a>, ticket: Ticket, booking: BookingId) -> Self {
+        Self { ticket: Some(ticket), booking: Some(booking), ..Self::new(cause) }
+    }
+
+    fn ended(cause: Cause<'a>, ticket: Ticket, released: &'a ReleasedHold) -> Self {
+        Self::of_hold(cause, ticket, released.hold).on(&released.showing, &released.seats)
+    }
+
+    fn on(self, showing: &'a ShowingId, seats: &'a [SeatId]) -> Self {
+        Self { showing: Some(showing), seats, ..self }
+    }
+
+    fn leaving(self, remaining: &'a [SeatId], fares: &'a Fares) -> Self {
+        Self { remaining, fares, ..self }
+    }
+
+    /// The state of its seats before and after. After a swap, seats that the hold kept were held before, too.
+    fn transition(&self) -> Option<(SeatState, SeatState)> {
+        use SeatState::{Blocked, Booked, Free, Held};
+        Some(match self.cause {
+            Cause::Blocked(_) => (Free, Blocked),
+            Cause::Unblocked => (Blocked, Free),
+            Cause::Held | Cause::Swapped => (Free, Held),
+            Cause::SwappedOut | Cause::Released | Cause::Expired => (Held, Free),
+            Cause::Booked { late: false } => (Held, Booked),
+            Cause::Booked { late: true } | Cause::MovedTo => (Free, Booked),
+            Cause::MovedFrom { blocked: Some(_) } => (Booked, Blocked),
+            Cause::MovedFrom { blocked: None } | Cause::Cancelled => (Booked, Free),
+            Cause::Extended
+            | Cause::PaymentStarted
+            | Cause::PaymentEnded
+            | Cause::Unbooked(_)
+            | Cause::Refunded
+            | Cause::CheckedIn(_)
+            | Cause::CheckInUndone(_)
+            | Cause::CodeReplaced => return None,
+        })
+    }
+
+    /// The state of its seats before; none if it does not change them.
+    pub fn former_state(&self) -> Option<SeatState> {
+        self.transition().map(|(before, _)| before)
+    }
+
+    /// The state of its seats afterwards; none if it does not change them.
+    pub fn state(&self) -> Option<SeatState> {
+        self.transition().map(|(_, after)| after)
+    }
+
+    /// How many more seats are blocked afterwards.
+    pub fn blocked(&self) -> i64 {
+        let is_blocked = |state| i64::from(state == Some(SeatState::Blocked));
+        (is_blocked(self.state()) - is_blocked(self.former_state())) * self.seats.len() as i64
+    }
+
+    /// How many seats it books, and how many it cancels. A move is neither.
+    pub fn turnover(&self) -> (usize, usize) {
+        let seats_if = |counts| if counts { self.seats.len() } else { 0 };
+        (seats_if(matches!(self.cause, Cause::Booked { .. })), seats_if(self.cause == Cause::Cancelled))
+    }
+
+    /// Whether the seats are the house's. They count as booked, but not as sold.
+    pub fn is_house(&self) -> bool {
+        self.ticket == Some(Ticket::HOUSE)
+    }
+
+    /// The refund that becomes due.
+    pub fn owed(&self) -> Option<RefundId> {
+        self.refund.filter(|_| self.cause != Cause::Refunded)
+    }
+
+    /// Whether the next entry completes this one, as in a swap or a move.
+    pub fn is_first_half(&self) -> bool {
+        matches!(self.cause, Cause::SwappedOut | Cause::MovedFrom { .. })
+    }
+}
+
+/// What a refund is for: the seats that its entry lists, or else the `held` ones, and their fares.
+pub fn refunded(
+    reason: Option<RefundReason>,
+    listed: &[SeatId],
+    fares: &Fares,
+    held: &[SeatId],
+) -> (Vec<SeatId>, Fares) {
+    match (listed, reason) {
+        // Events before format 3 do not say which other seats were paid for.
+        ([], Some(RefundReason::OtherSeats)) => {
+            (held.to_vec(), Fares(held.iter().map(|seat| (seat.clone(), Fare::default())).collect()))
+        }
+        ([], _) => (held.to_vec(), fares.only(held)),
+        _ => (listed.to_vec(), fares.only(listed)),
+    }
+}
+
+/// The entries of an event that `actor` caused, in order.
+pub fn entries<'a>(event: &'a Event, actor: Option<ActedBy<'a>>) -> Vec<Entry<'a>> {
+    let mut entries = Vec::new();
+    each(event, |entry| entries.push(Entry { actor, ..entry }));
+    entries
+}
+
+pub(crate) fn each<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>)) {
+    match event {
+        Event::SeatsBlocked(event) => {
+            add(Entry::new(Cause::Blocked(&event.reason)).on(&event.showing, &event.seats))
+        }
+        Event::SeatsUnblocked(event) => add(Entry::new(Cause::Unblocked).on(&event.showing, &event.seats)),
+        Event::HouseSeatsReleased(event) if event.unblocked.is_empty() => {}
+        Event::HouseSeatsReleased(event) => {
+            add(Entry::new(Cause::Unblocked).on(&event.showing.showing, &event.unblocked));
+        }
+        Event::SeatsHeld(event) => {
+            let held = Entry::of_hold(Cause::Held, event.ticket, event.hold).on(&event.showing, &event.seats);
+            add(Entry { deadline: Some(event.expires_at), ..held.leaving(&event.seats, &event.fares) });
+        }
+        Event::HoldSwapped(event) => {
+            for (cause, seats) in [(Cause::SwappedOut, &event.freed), (Cause::Swapped, &event.seats)] {
+                let half = Entry::of_hold(cause, event.ticket, event.hold).on(&event.showing, seats);
+                add(Entry { deadline: Some(event.expires_at), ..half.leaving(&event.seats, &event.fares) });
+            }
+        }
+        Event::HoldExtended(event) => {
+            add(Entry {
+                deadline: Some(event.expires_at),
+                ..Entry::of_hold(Cause::Extended, event.ticket, event.hold)
+            });
+        }
+        Event::PaymentStarted(event) => {
+            add(Entry {
+                deadline: event.pay_by,
+                ..Entry::of_hold(Cause::PaymentStarted, event.ticket, event.hold)
+            });
+        }
+        Event::PaymentEnded(event) => {
+            add(Entry {
+                deadline: event.expires_at,
+                ..Entry::of_hold(Cause::PaymentEnded, event.ticket, event.hold)
+            });
+        }
+        Event::HoldReleased(event) => add(Entry::ended(Cause::Released, event.ticket, &event.released)),
+        Event::HoldsExpired(event) => {
+            event
+                .holds
+                .iter()
+                .for_each(|hold| add(Entry::ended(Cause::Expired, hold.ticket, &hold.released)));
+        }
+        Event::VisitorLeft(event) => {
+            event.released.iter().for_each(|hold| add(Entry::ended(Cause::Released, event.ticket, hold)));
+        }
+        Event::VisitsEnded(event) => {
+            for visit in &event.visits {
+                visit.released.iter().for_each(|hold| add(Entry::ended(Cause::Released, visit.ticket, hold)));
+            }
+        }
+        Event::BookingConfirmed(event) => {
+            let booked = Entry::of_booking(Cause::Booked { late: event.late }, event.ticket, event.booking);
+            add(Entry {
+                hold: Some(event.hold),
+                reference: event.reference.as_deref(),
+                payment: Some(&event.payment_reference),
+                ..booked.on(&event.showing, &event.seats).leaving(&event.seats, &event.fares)
+            });
+        }
+        Event::BookingCancelled(event) => {
+            let cancelled = Entry::of_booking(Cause::Cancelled, event.ticket, event.booking);
+            let seats_left = u32::try_from(event.remaining.len()).unwrap_or(u32::MAX);
+            add(Entry {
+                payment: Some(&event.payment_reference),
+                refund: (!event.unpaid).then_some(RefundId { booking: event.booking, seats_left }),
+                ..cancelled.on(&event.showing, &event.freed).leaving(&event.remaining, &event.fares)
+            });
+        }
+        Event::BookingMoved(event) => {
+            let from = Cause::MovedFrom { blocked: event.blocked.as_deref() };
+            for (cause, seats) in [(from, &event.left), (Cause::MovedTo, &event.taken)] {
+                let half = Entry::of_booking(cause, event.ticket, event.booking).on(&event.showing, seats);
+                add(Entry {
+                    payment: Some(&event.payment_reference),
+                    ..half.leaving(&event.seats, &event.fares)
+                });
+            }
+        }
+        Event::RefundDue(event) => add(Entry {
+            seats: event.seats.as_deref().unwrap_or_default(),
+            fares: &event.fares,
+            hold: Some(event.hold),
+            payment: Some(&event.payment_reference),
+            refund: Some(RefundId { booking: event.booking, seats_left: 0 }),
+            ..Entry::of_booking(Cause::Unbooked(event.reason), event.ticket, event.booking)
+        }),
+        Event::RefundPaid(event) => add(Entry {
+            payment: Some(&event.payment_reference),
+            refund: Some(event.refund),
+            ..Entry::of_booking(Cause::Refunded, event.ticket, event.refund.booking)
+        }),
+        Event::CheckedIn(event) => {
+            let scan = Scan { check_in: event.check_in, door: &event.door, at: event.entered_at };
+            add(Entry::of_booking(Cause::CheckedIn(scan), event.ticket, event.booking)
+                .on(&event.showing, &event.seats));
+        }
+        Event::CheckInUndone(CheckInUndone {
+            check_in, booking, ticket, showing, door, entered_at, ..
+        }) => {
+            let scan = Scan { check_in: *check_in, door, at: *entered_at };
+            add(Entry::of_booking(Cause::CheckInUndone(scan), *ticket, *booking).on(showing, &[]));
+        }
+        Event::CodeReplaced(event) => add(Entry {
+            reference: Some(&event.reference),
+            payment: Some(&event.payment_reference),
+            ..Entry::of_booking(Cause::CodeReplaced, event.ticket, event.booking).on(&event.showing, &[])
+        }),
+        Event::OpeningScheduled(_)
+        | Event::OpeningRescheduled(_)
+        | Event::PlanAdded(_)
+        | Event::ShowingAdded(_)
+        | Event::ShowingChanged(_)
+        | Event::HallChanged(_)
+        | Event::PolicyChanged(_)
+        | Event::MessageChanged(_)
+        | Event::OpeningOpened(_)
+        | Event::OpeningPaused(_)
+        | Event::OpeningResumed(_)
+        | Event::OpeningDrained(_)
+        | Event::OpeningClosed(_)
+        | Event::VisitorJoined(_)
+        | Event::TicketMoved(_)
+        | Event::LobbyClosed(_)
+        | Event::DrawHeld(_)
+        | Event::VisitorsAdmitted(_)
+        | Event::AdmissionsExpired(_)
+        | Event::VisitorsWentAway(_)
+        | Event::VisitorsReturned(_)
+        | Event::VisitorEntered(_)
+        | writer_events!() => {}
+    }
+}

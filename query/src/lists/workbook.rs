@@ -1,0 +1,66 @@
+//! A list as a workbook, in which text stays text: a long payment reference is not rounded, and seat `3-7` is no date.
+
+use axum::http::header;
+use axum::response::{IntoResponse, Response};
+use rust_xlsxwriter::{Format, Workbook, XlsxError};
+use usher_events::ids::OpeningId;
+use usher_http::problem::Problem;
+use usher_projector::page::{Page, Paging};
+
+use super::{FILE_PAGE, List, next};
+use crate::spreadsheet::Decimal;
+use crate::state::{QueryState, away};
+
+/// A workbook cannot be streamed, so its rows are in memory at once.
+const MAX_ROWS: usize = 200_000;
+/// The columns to calculate with.
+const NUMBERS: [&str; 2] = ["amount", "check_ins"];
+/// The longest text of a cell, in characters.
+const MAX_CELL: usize = 32_767;
+const MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+pub(super) async fn file<L: List>(
+    list: L,
+    state: QueryState,
+    opening: OpeningId,
+    mut page: Page<L::Row>,
+) -> Result<Response, Problem> {
+    let mut rows: Vec<Vec<String>> = Vec::new();
+    loop {
+        if page.total.is_some_and(|total| total > MAX_ROWS as u64) || rows.len() > MAX_ROWS {
+            let remedy = format!("xlsx is limited to {MAX_ROWS} rows; filter the list, or use `csv`");
+            return Err(Problem::invalid("format", remedy));
+        }
+        let cells = |row| L::COLUMNS.iter().map(|(_, cell)| cell(row, Decimal::Point)).collect::<Vec<_>>();
+        rows.extend(page.rows.iter().map(cells));
+        let behind @ Some(_) = next::<L>(&page, FILE_PAGE) else { break };
+        page = list.read(&state, &opening, Paging { behind, limit: FILE_PAGE }).await.map_err(away)?.value;
+    }
+    let columns: Vec<&str> = L::COLUMNS.iter().map(|(name, _)| *name).collect();
+    let written = tokio::task::spawn_blocking(move || write(L::NAME, &columns, rows)).await;
+    let bytes = written.map_err(Problem::internal)?.map_err(Problem::internal)?;
+    let disposition = format!("attachment; filename=\"{}.xlsx\"", L::NAME);
+    let headers = [
+        (header::CONTENT_TYPE, MEDIA_TYPE),
+        (header::CONTENT_DISPOSITION, &disposition),
+        (header::CACHE_CONTROL, "no-store"),
+    ];
+    Ok((headers, bytes).into_response())
+}
+
+fn write(name: &str, columns: &[&str], rows: Vec<Vec<String>>) -> Result<Vec<u8>, XlsxError> {
+    let (mut book, bold) = (Workbook::new(), Format::new().set_bold());
+    let sheet = book.add_worksheet().set_name(name)?.set_freeze_panes(1, 0)?;
+    for (column, name) in (0_u16..).zip(columns) {
+        sheet.set_column_width(column, 22)?.write_string_with_format(0, column, *name, &bold)?;
+    }
+    for (at, row) in (1_u32..).zip(rows) {
+        for ((column, name), text) in (0_u16..).zip(columns).zip(row) {
+            match text.parse::<f64>().ok().filter(|_| NUMBERS.contains(name)) {
+                Some(number) => sheet.write_number(at, column, number)?,
+                None => sheet.write_string(at, column, text.chars().take(MAX_CELL).collect::<String>())?,
+            };
+        }
+    }
+    book.save_to_buffer()
+}
