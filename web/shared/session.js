@@ -167,6 +167,8 @@ export class Session {
     if (!answer.ok) {
       throw new Problem(answer.status, document, Number(answer.headers.get("retry-after")) || undefined);
     }
+    // The connection broke, or timed out, while the body was being read.
+    if (document === null && answer.status !== 204) throw new Problem(0);
     return document;
   }
 

@@ -41,20 +41,19 @@ async function news(page, opening, message) {
 }
 
 test("the exact position is asked for when the service said to, and not at each piece of news", async () => {
-  const opening = await service.schedule({ opensInS: 1 });
+  const opening = await service.schedule({ opensInS: 1, policy: { capacity: 1, enter_within_s: 3_600 } });
   const context = await visitor(browser, DESKTOP);
   await context.route(/\/tickets\/[0-9a-f]+\?/, async (route) => {
     const response = await route.fetch();
     const far = { state: "waiting", number: 6_000, position: 5_001, ahead: 5_000, poll_after_ms: 102_000 };
     await route.fulfill({ response, json: { ...(await response.json()), ...far } });
   });
-  await context.route(/\/presence$/, async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({ response, json: { ...(await response.json()), state: "waiting" } });
-  });
   // Who joins while the order is drawn asks once more when that is over.
   const status = async () => (await fetch(`${service.base}/v1/openings/${opening}`)).json();
   while ((await status()).state !== "open") await pause(20);
+  // The only place inside is taken. A page whose real number is served would rightly ask at once.
+  await service.operate("PUT", `${opening}/tickets/${"1".repeat(64)}`);
+  while ((await status()).serving_number !== 1) await pause(20);
   const { page, asked } = await pageWithClock(context, opening);
   await scene(page, "open");
   await page.click("#main-action");
