@@ -19,6 +19,7 @@ mod rate_limit;
 mod receipts;
 mod relay;
 mod running;
+mod seating;
 mod showings;
 mod tickets;
 

@@ -10,7 +10,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::{Map, Value};
 use usher_events::event::Beacon;
 use usher_events::ids::{Actor, OpeningId, PlanName, ShowingId};
-use usher_events::plan::{Plan, SeatDetails, Seating, Showing, Titles};
+use usher_events::plan::{Plan, SeatDetails, Showing, Titles};
 use usher_events::policy::{Join, Policy};
 use usher_events::prices::Prices;
 use usher_events::time::{Timestamp, rfc3339};
@@ -23,6 +23,7 @@ use utoipa_axum::routes;
 use super::beacon::NamedBeacon;
 use super::callers::Operator;
 use super::openapi::{OpeningAnswer, PlanAnswer};
+use super::seating::SeatingBody;
 use super::{CommandState, Shared, answer, problems};
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {
@@ -78,7 +79,7 @@ struct ScheduleBody {
         }]}],
         "size": {"width": 100, "height": 100}
     }}))]
-    plans: BTreeMap<PlanName, Seating>,
+    plans: BTreeMap<PlanName, SeatingBody>,
     /// Per plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can
     /// hold), `blocked` seats with a reason, `opens_at` for later releases, prices and `ticket_types`.
     #[serde(default)]
@@ -216,9 +217,9 @@ async fn schedule_body(
     body: ScheduleBody,
 ) -> Result<Response, Problem> {
     let mut details = body.details;
-    let with_details = |(name, seating): (PlanName, Seating)| {
+    let with_details = |(name, seating): (PlanName, SeatingBody)| {
         let details = details.remove(&name).unwrap_or_default();
-        (name, Plan::new(seating, details))
+        (name, Plan::new(seating.into(), details))
     };
     let plans = body.plans.into_iter().map(with_details).collect();
     if let Some(name) = details.keys().next() {
@@ -387,7 +388,7 @@ struct PlanBody {
             "row_number": "A", "position": {"x": 0, "y": 0}, "seats": [{"seat_guid": "A1"}]
         }]}]
     }))]
-    seating: Seating,
+    seating: SeatingBody,
     /// Seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can hold),
     /// `blocked` seats with a reason, `opens_at` for later releases, prices and `ticket_types`.
     #[serde(default)]
@@ -415,6 +416,6 @@ async fn add_plan(
     Operator(actor): Operator,
     WithPlans(body): WithPlans<PlanBody>,
 ) -> Result<Response, Problem> {
-    let plan = Box::new(Plan::new(body.seating, body.details));
+    let plan = Box::new(Plan::new(body.seating.into(), body.details));
     state.decide(opening, None, actor, Command::AddPlan { name, plan }).await
 }
