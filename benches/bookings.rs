@@ -84,7 +84,12 @@ fn scheduled(seats: usize) -> Event {
             starts_at: Timestamp(3),
             time_zone: None,
             plan: PlanName::new("hall").unwrap(),
+            ends_at: None,
+            prices: Default::default(),
+            region: None,
+            venue: None,
         }],
+        poster: None,
     }
     .into()
 }
@@ -102,6 +107,7 @@ fn sold(bookings: u32) -> Vec<StoredRecord> {
             seats: seat(i),
             expires_at: at,
             leave_by: at,
+            fares: Default::default(),
         };
         let booked = BookingConfirmed {
             at,
@@ -114,6 +120,7 @@ fn sold(bookings: u32) -> Vec<StoredRecord> {
             late: false,
             visit_ended: true,
             reference: None,
+            fares: Default::default(),
         };
         [Event::from(held), Event::from(booked)]
     });

@@ -64,6 +64,7 @@ fn schedule(opens_at: Timestamp, (draw_key_id, seed_commitment): (String, Hash))
         showings: Vec::new(),
         seed_commitment,
         draw_key_id,
+        poster: None,
     }
 }
 
@@ -80,7 +81,13 @@ fn timed<T>(what: &str, work: impl FnOnce() -> T) -> T {
 fn fold(opening: &mut Opening, event: Event) {
     let command_id = CommandId(Uuid::new_v4());
     opening
-        .fold(&Fact { command_id, digest: Hash::default(), event: event.into(), numbering: None })
+        .fold(&Fact {
+            command_id,
+            digest: Hash::default(),
+            event: event.into(),
+            numbering: None,
+            by_visitor: false,
+        })
         .unwrap();
 }
 
@@ -101,6 +108,7 @@ fn lobby(visitors: u32) -> Opening {
         beacon: None,
         plans: asked.plans,
         showings: asked.showings,
+        poster: None,
     };
     fold(&mut opening, scheduled.into());
     for number in 0..visitors {
@@ -130,7 +138,13 @@ fn hash_and_fold(name: &str, opening: &mut Opening, durable: &mut Opening) -> Fa
     let decided = timed(&format!("{name}: decided"), || opening.decide(&request));
     let Ok(usher_opening::Decision::Accepted(event)) = decided else { panic!("{decided:?}") };
     let numbering = request.command.drawn().map(|drawn| Arc::clone(&drawn.numbering));
-    let fact = Fact { command_id: request.id, digest: request.digest, event: event.into(), numbering };
+    let fact = Fact {
+        command_id: request.id,
+        digest: request.digest,
+        event: event.into(),
+        numbering,
+        by_visitor: false,
+    };
     timed(&format!("{name}: folded when decided"), || opening.fold(&fact).unwrap());
     timed(&format!("{name}: folded when durable"), || durable.fold(&fact).unwrap());
     fact
@@ -293,6 +307,7 @@ async fn whole(visitors: u32, per_second: u32) -> bool {
         opens_at: Some(opens_at),
         drains_at: None,
         closes_at: None,
+        poster: None,
     };
     decide(&writers, &crowd, Some(CommandId(Uuid::new_v4())), command).await;
     until(async || {

@@ -57,6 +57,10 @@ fn with_seats(schedule: &mut Schedule, seats: u64) {
         starts_at: schedule.closes_at,
         time_zone: None,
         plan: hall.clone(),
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        venue: None,
     };
     schedule.showings = (0..seats.div_ceil(SEATS)).map(showing).collect();
     schedule.plans = [(hall, plan)].into();
@@ -117,12 +121,14 @@ fn visit(driver: &mut Driver, i: u64, seat: u64) {
             showing: ShowingId::new(&format!("evening-{}", seat / SEATS)).unwrap(),
             wheelchair: false,
             seats: vec![SeatId::new(&format!("row-a-{}", seat % SEATS)).unwrap()],
+            ticket_types: Default::default(),
         },
         Command::Confirm {
             booking: BookingId(Uuid::from_u128(u128::from(i) * 2 + 2)),
             hold,
             payment_reference: PaymentReference::new(&format!("payment-{i}")).unwrap(),
             seats: None,
+            paid: Default::default(),
         },
     ];
     for command in commands {

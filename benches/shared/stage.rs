@@ -58,6 +58,7 @@ pub(crate) fn schedule(opening: &OpeningId, now: Timestamp, opens_in: Duration, 
         showings: Vec::new(),
         seed_commitment,
         draw_key_id,
+        poster: None,
     };
     request(opening, Actor::Operator("bench".into()), Command::Schedule(Box::new(schedule)))
 }

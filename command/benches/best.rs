@@ -105,7 +105,12 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
                 starts_at: at,
                 time_zone: None,
                 plan: name,
+                ends_at: None,
+                prices: Default::default(),
+                region: None,
+                venue: None,
             }],
+            poster: None,
         }
         .into(),
         LobbyClosed { at, cohort_root: merkle_root(&[]), count: 0 }.into(),
@@ -123,6 +128,7 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
             seats,
             expires_at,
             leave_by,
+            fares: Default::default(),
         }
         .into(),
     ];
@@ -130,7 +136,13 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
     for (n, event) in (1..).zip(events) {
         let command_id = CommandId(Uuid::from_u128(n));
         opening
-            .fold(&Fact { command_id, digest: Hash::default(), event: event.into(), numbering: None })
+            .fold(&Fact {
+                command_id,
+                digest: Hash::default(),
+                event: event.into(),
+                numbering: None,
+                by_visitor: false,
+            })
             .unwrap();
     }
     opening
@@ -138,13 +150,26 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
 
 fn best(count: u32, relax: Relax) -> Request {
     let best = Best { count, category: None, relax, wheelchair: false };
-    asked(Command::HoldBest { hold: HOLD, ticket: ANN, showing: showing(), best })
+    asked(Command::HoldBest {
+        hold: HOLD,
+        ticket: ANN,
+        showing: showing(),
+        best,
+        ticket_types: Default::default(),
+    })
 }
 
 /// Ann wants these seats of a row in the middle.
 fn seats_of_a_row(numbers: Range<usize>) -> Request {
     let seats = numbers.map(|n| SeatId::new(&format!("{}-{n}", ROWS_OF_AN_ARENA / 2)).unwrap()).collect();
-    asked(Command::Hold { hold: HOLD, ticket: ANN, showing: showing(), seats, wheelchair: false })
+    asked(Command::Hold {
+        hold: HOLD,
+        ticket: ANN,
+        showing: showing(),
+        seats,
+        wheelchair: false,
+        ticket_types: Default::default(),
+    })
 }
 
 fn asked(command: Command) -> Request {

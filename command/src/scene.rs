@@ -38,7 +38,13 @@ fn decide(opening: &Opening, command: Command) -> Result<Event, Refusal> {
 fn happened(opening: &mut Opening, event: impl Into<Event>) {
     let event = event.into().into();
     opening
-        .fold(&Fact { command_id: CommandId(Uuid::nil()), digest: Hash::default(), event, numbering: None })
+        .fold(&Fact {
+            command_id: CommandId(Uuid::nil()),
+            digest: Hash::default(),
+            event,
+            numbering: None,
+            by_visitor: false,
+        })
         .unwrap();
 }
 
@@ -68,9 +74,14 @@ pub(crate) fn opening(seats: usize) -> Opening {
             starts_at: NOW.plus_s(86_400),
             time_zone: None,
             plan: hall,
+            ends_at: None,
+            prices: Default::default(),
+            region: None,
+            venue: None,
         }],
         seed_commitment: Hash::default(),
         draw_key_id: "a".to_owned(),
+        poster: None,
     };
     let mut opening = Opening::default();
     let scheduled = decide(&opening, Command::Schedule(Box::new(schedule))).unwrap();
@@ -88,8 +99,28 @@ pub(crate) fn d5_is_taken() -> Refusal {
         happened(&mut opening, VisitorEntered { at: NOW, ticket, leave_by });
     }
     let (hold, showing, seats) = (HoldId(Uuid::from_u128(1)), evening(), vec![seat(5)]);
-    let held = SeatsHeld { at: NOW, hold, ticket: ben, showing, seats, expires_at: leave_by, leave_by };
+    let held = SeatsHeld {
+        at: NOW,
+        hold,
+        ticket: ben,
+        showing,
+        seats,
+        expires_at: leave_by,
+        leave_by,
+        fares: Default::default(),
+    };
     happened(&mut opening, held);
     let (hold, showing, seats) = (HoldId(Uuid::from_u128(2)), evening(), vec![seat(5)]);
-    decide(&opening, Command::Hold { hold, ticket: ann, showing, seats, wheelchair: false }).unwrap_err()
+    decide(
+        &opening,
+        Command::Hold {
+            hold,
+            ticket: ann,
+            showing,
+            seats,
+            wheelchair: false,
+            ticket_types: Default::default(),
+        },
+    )
+    .unwrap_err()
 }

@@ -62,6 +62,7 @@ fn scheduled() -> Event {
         beacon: None,
         plans: [].into(),
         showings: Vec::new(),
+        poster: None,
     }
     .into()
 }

@@ -89,7 +89,12 @@ fn scheduled(seats: usize) -> Event {
             starts_at: Timestamp(3),
             time_zone: None,
             plan: PlanName::new("hall").unwrap(),
+            ends_at: None,
+            prices: Default::default(),
+            region: None,
+            venue: None,
         }],
+        poster: None,
     }
     .into()
 }
@@ -196,6 +201,7 @@ fn sold(bookings: u32) -> Vec<StoredRecord> {
             seats: seat(i),
             expires_at: at,
             leave_by: at,
+            fares: Default::default(),
         };
         let booked = BookingConfirmed {
             at,
@@ -208,6 +214,7 @@ fn sold(bookings: u32) -> Vec<StoredRecord> {
             late: false,
             visit_ended: true,
             reference: None,
+            fares: Default::default(),
         };
         [Event::from(held), Event::from(booked)]
     });

@@ -30,6 +30,7 @@ pub(crate) fn scheduled(begun: Timestamp, now: Timestamp) -> OpeningScheduled {
         beacon: None,
         plans: BTreeMap::new(),
         showings: Vec::new(),
+        poster: None,
     }
 }
 

@@ -15,6 +15,7 @@ mod demo;
 mod draw;
 mod embedded;
 mod key_rings;
+mod ledger;
 mod log;
 mod machine;
 mod managed_kafka;

@@ -70,6 +70,15 @@ impl Shop {
         took
     }
 
+    /// The type and data of what it took of an opening, each once.
+    pub(crate) fn data(&self, opening: &str) -> Vec<(String, Value)> {
+        let (mut seen, took) = (HashSet::new(), self.took.lock().unwrap());
+        let own = took
+            .iter()
+            .filter(|event| event["data"]["opening"] == opening && seen.insert(event["id"].to_string()));
+        own.map(|event| (event["type"].as_str().unwrap().to_owned(), event["data"].clone())).collect()
+    }
+
     /// Waits until it took exactly `expected` of an opening, in this order.
     pub(crate) async fn took_all(&self, opening: &str, expected: &[(String, String)], within: Duration) {
         let begun = Instant::now();

@@ -225,6 +225,7 @@ impl Desk {
             showings: Vec::new(),
             seed_commitment,
             draw_key_id,
+            poster: None,
         }))
     }
 

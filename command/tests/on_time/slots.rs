@@ -28,13 +28,14 @@ fn hold(seats: &[&str]) -> Command {
         showing: evening(),
         seats,
         wheelchair: false,
+        ticket_types: Default::default(),
     }
 }
 
 fn book() -> Command {
     let payment_reference = PaymentReference::new("none").unwrap();
     let (booking, hold) = (BookingId(Uuid::from_u128(2)), HoldId(Uuid::from_u128(1)));
-    Command::Confirm { booking, hold, payment_reference, seats: None }
+    Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() }
 }
 
 fn change(patch: serde_json::Value) -> Command {

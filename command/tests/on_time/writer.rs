@@ -106,9 +106,14 @@ impl Writer {
                 starts_at: at(90_000),
                 time_zone: None,
                 plan: hall,
+                ends_at: None,
+                prices: Default::default(),
+                region: None,
+                venue: None,
             }],
             seed_commitment: commitment(&seed),
             draw_key_id: "a".to_owned(),
+            poster: None,
         };
         writer.does(Command::Schedule(Box::new(schedule)));
         writer

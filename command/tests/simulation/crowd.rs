@@ -57,6 +57,10 @@ fn showing(name: &str) -> Showing {
         starts_at: Timestamp(1_700_086_400_000),
         time_zone: None,
         plan,
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        venue: None,
     }
 }
 
@@ -134,6 +138,7 @@ pub(crate) fn schedule(now: Timestamp, random: &mut StdRng) -> Request {
         showings: vec![showing("evening"), showing("matinee")],
         seed_commitment: commitment(&seed),
         draw_key_id: "a".to_owned(),
+        poster: None,
     };
     request(Actor::Operator("simulated".into()), Some(id), Command::Schedule(Box::new(schedule)))
 }
@@ -253,9 +258,14 @@ impl Client {
     /// What was accepted comes with other content.
     fn same_id(&self, other: Request, ticket: Ticket) -> Request {
         let command = match other.command.clone() {
-            Command::Hold { hold, ticket, seats, .. } => {
-                Command::Hold { hold, ticket, seats, showing: showing("tomorrow").showing, wheelchair: false }
-            }
+            Command::Hold { hold, ticket, seats, .. } => Command::Hold {
+                hold,
+                ticket,
+                seats,
+                showing: showing("tomorrow").showing,
+                wheelchair: false,
+                ticket_types: Default::default(),
+            },
             _ => return request(Actor::Visitor(ticket), None, Command::Join { ticket }),
         };
         request(other.actor, Some(other.id), command)
@@ -285,9 +295,9 @@ impl Client {
             let relax = *[Relax::Nothing, Relax::Single, Relax::Split].choose(random).unwrap();
             let (count, wheelchair) = (random.random_range(1..4), random.random_bool(0.1));
             let best = Best { count, category: None, relax, wheelchair };
-            return Command::HoldBest { hold, ticket, showing, best };
+            return Command::HoldBest { hold, ticket, showing, best, ticket_types: Default::default() };
         }
-        Command::Hold { hold, ticket, showing, seats, wheelchair: false }
+        Command::Hold { hold, ticket, showing, seats, wheelchair: false, ticket_types: Default::default() }
     }
 
     fn anything(&mut self, ticket: Ticket, random: &mut StdRng) -> Request {
@@ -320,7 +330,11 @@ impl Client {
         self.bookings.push(booking);
         let payment_reference = PaymentReference::new(&format!("p{}", random.random_range(0..3))).unwrap();
         let actor = if random.random_bool(0.1) { Actor::Visitor(ticket) } else { merchant };
-        request(actor, None, Command::Confirm { booking, hold, payment_reference, seats: None })
+        request(
+            actor,
+            None,
+            Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() },
+        )
     }
 }
 

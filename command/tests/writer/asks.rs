@@ -70,9 +70,14 @@ pub(crate) fn schedule_at(keys: &DrawKeys, opens_at: Timestamp) -> Command {
             starts_at: at(86_400),
             time_zone: None,
             plan: hall,
+            ends_at: None,
+            prices: Default::default(),
+            region: None,
+            venue: None,
         }],
         seed_commitment,
         draw_key_id,
+        poster: None,
     }))
 }
 
@@ -91,6 +96,7 @@ pub(crate) fn hold(id: u128, visitor: u8, seats: &[usize]) -> Command {
         showing: showing(),
         seats: seats.iter().copied().map(seat).collect(),
         wheelchair: false,
+        ticket_types: Default::default(),
     }
 }
 
@@ -101,6 +107,7 @@ pub(crate) fn confirm(hold: u128, payment: &str) -> Command {
         hold: HoldId(Uuid::from_u128(hold)),
         payment_reference: PaymentReference::new(payment).unwrap(),
         seats: None,
+        paid: Default::default(),
     }
 }
 

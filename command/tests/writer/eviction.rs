@@ -59,7 +59,7 @@ fn told_by_log(bench: &Bench) -> (Opening, Timestamp) {
         if stored.record.key.is_some() {
             last_at = last_at.max(event.at());
             let (command_id, digest) = (headers.command_id, headers.digest);
-            opening.fold(&Fact { command_id, digest, event, numbering: None }).unwrap();
+            opening.fold(&Fact { command_id, digest, event, numbering: None, by_visitor: false }).unwrap();
         }
     }
     (opening, last_at)

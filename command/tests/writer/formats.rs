@@ -49,8 +49,11 @@ fn all_else_goes_on_beside_an_older_instance_and_is_written_as_that_reads_it() {
     bench.land(0);
     bench.done(0, crate::writer::asks::enter(1));
     bench.done(0, hold(1, 1, &[0]));
-    let started =
-        Command::StartPayment { hold: HoldId(Uuid::from_u128(1)), payment: PaymentId(Uuid::from_u128(7)) };
+    let started = Command::StartPayment {
+        hold: HoldId(Uuid::from_u128(1)),
+        payment: PaymentId(Uuid::from_u128(7)),
+        pay_by: None,
+    };
     let refused = bench.ask(0, started);
     bench.land(0);
     assert_eq!(*bench.expect_refused(refused).0, Refusal::OlderInstances);

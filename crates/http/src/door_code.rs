@@ -66,6 +66,7 @@ mod tests {
             showing: ShowingId::new("evening").unwrap(),
             reference: "K7M-4QXA".to_owned(),
             seats: vec!["Floor G7".to_owned(), "Floor G8".to_owned()],
+            count: None,
         };
         let code = keys.sign_booking(&booking).unwrap();
         let published: JwkSet = serde_json::from_slice(&keys.published()).unwrap();

@@ -116,6 +116,7 @@ async fn a_hold_has_an_outcome_and_a_duration() {
         late: true,
         visit_ended: false,
         reference: None,
+        fares: Default::default(),
     };
     let ended = EndedVisit { ticket: ANN, state: TicketState::Done, released: vec![release(5, &["B4"])] };
     let events = ann_holds().into_iter().chain([
@@ -172,6 +173,8 @@ async fn a_showing_s_sales_are_told_by_the_minute_against_what_is_for_sale() {
         showing: evening(),
         freed: seats(&["A1"]),
         remaining: seats(&["A2"]),
+        fares: Default::default(),
+        unpaid: false,
     };
     let block =
         SeatsBlocked { at: at(176), showing: evening(), seats: seats(&["C1", "C2"]), reason: "x".to_owned() };

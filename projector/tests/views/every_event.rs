@@ -48,6 +48,7 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
             opens_at: at(60),
             drains_at: None,
             closes_at: at(900),
+            poster: None,
         }
         .into(),
         PolicyChanged { at: at(2), policy: Policy::default(), changed: Vec::new() }.into(),
@@ -100,8 +101,10 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
         held(ANN, hold_id(1), &["A1", "A2"]),
         swapped(&["A2", "A3"]),
         extended(at(150)),
-        PaymentStarted { at: at(92), hold: hold_id(1), ticket: ANN, payment: payment_id }.into(),
-        PaymentEnded { at: at(93), hold: hold_id(1), ticket: ANN, payment: payment_id }.into(),
+        PaymentStarted { at: at(92), hold: hold_id(1), ticket: ANN, payment: payment_id, pay_by: None }
+            .into(),
+        PaymentEnded { at: at(93), hold: hold_id(1), ticket: ANN, payment: payment_id, expires_at: None }
+            .into(),
         held(visitor(7), hold_id(2), &["B1"]),
         HoldReleased { at: at(93), ticket: visitor(7), released: release(2, &["B1"]) }.into(),
         held(visitor(7), hold_id(3), &["B2"]),
@@ -120,6 +123,8 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
             ticket: ANN,
             payment_reference: payment("pay-2"),
             reason: RefundReason::AlreadyBooked,
+            fares: Default::default(),
+            seats: None,
         }
         .into(),
         BookingCancelled {
@@ -130,6 +135,8 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
             showing: evening(),
             freed: seats(&["A2"]),
             remaining: seats(&["A3"]),
+            fares: Default::default(),
+            unpaid: false,
         }
         .into(),
         VisitsEnded {

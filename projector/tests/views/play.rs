@@ -77,6 +77,10 @@ pub(crate) fn showing(name: &str, plan: &str) -> Showing {
         starts_at: START.plus_s(86_400),
         time_zone: None,
         plan: PlanName::new(plan).unwrap(),
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        venue: None,
     }
 }
 
@@ -100,6 +104,7 @@ pub(crate) fn schedule() -> Schedule {
         showings: vec![showing("evening", "hall"), showing("matinee", "hall")],
         seed_commitment: commitment(&SEED),
         draw_key_id: "key-1".to_owned(),
+        poster: None,
     }
 }
 
@@ -143,7 +148,17 @@ impl World {
                 let ticket = someone(self, TicketState::Inside);
                 let showing = if which % 2 == 0 { "evening" } else { "matinee" };
                 let (showing, seats) = (ShowingId::new(showing).unwrap(), self.seats(which));
-                (ticket, Command::Hold { hold: HoldId(self.id()), ticket, showing, seats, wheelchair: false })
+                (
+                    ticket,
+                    Command::Hold {
+                        hold: HoldId(self.id()),
+                        ticket,
+                        showing,
+                        seats,
+                        wheelchair: false,
+                        ticket_types: Default::default(),
+                    },
+                )
             }
             20..=23 => return self.go_on_with_a_hold(what, who, which),
             24 => return self.cancel(who),
@@ -176,9 +191,10 @@ impl World {
             return;
         };
         let (actor, command) = match what % 32 {
-            20 if which.is_multiple_of(4) => {
-                (Actor::Visitor(ticket), Command::StartPayment { hold, payment: payment_of(hold) })
-            }
+            20 if which.is_multiple_of(4) => (
+                Actor::Visitor(ticket),
+                Command::StartPayment { hold, payment: payment_of(hold), pay_by: None },
+            ),
             20 if which % 4 == 1 => {
                 (Actor::Visitor(ticket), Command::EndPayment { hold, payment: payment_of(hold) })
             }
@@ -188,13 +204,28 @@ impl World {
             }
             21 if which.is_multiple_of(2) => {
                 let seats = self.seats(which);
-                (Actor::Visitor(ticket), Command::Swap { hold, ticket, seats, wheelchair: false })
+                (
+                    Actor::Visitor(ticket),
+                    Command::Swap {
+                        hold,
+                        ticket,
+                        seats,
+                        wheelchair: false,
+                        ticket_types: Default::default(),
+                    },
+                )
             }
             21 => (Actor::Visitor(ticket), Command::Release { hold, ticket }),
             _ => {
                 let payment_reference = PaymentReference::new(&format!("pay-{}", which % 2)).unwrap();
                 let booking = BookingId(self.id());
-                let command = Command::Confirm { booking, hold, payment_reference, seats: None };
+                let command = Command::Confirm {
+                    booking,
+                    hold,
+                    payment_reference,
+                    seats: None,
+                    paid: Default::default(),
+                };
                 (Actor::Merchant("shop".into()), command)
             }
         };
@@ -228,6 +259,7 @@ impl World {
                 opens_at: None,
                 drains_at: None,
                 closes_at: None,
+                poster: None,
             },
             2 => Command::AddPlan { name: PlanName::new(&name).unwrap(), plan: Box::new(sold_later()) },
             3 => Command::AddShowing { showing: showing(&name, &name) },
@@ -296,7 +328,9 @@ impl World {
         }
         let (name, opening) = &mut self.openings[at];
         self.facts.push(Fact::Happened(name.clone(), event.clone()));
-        opening.fold(&Decided { command_id, digest, event: event.into(), numbering: None }).unwrap();
+        opening
+            .fold(&Decided { command_id, digest, event: event.into(), numbering: None, by_visitor: false })
+            .unwrap();
     }
 
     fn timers(&mut self) {

@@ -169,6 +169,7 @@ async fn a_text_with_a_nul_stops_no_view_and_all_show_the_same_in_its_place() {
         opens_at: Timestamp(6),
         drains_at: None,
         closes_at: Timestamp(7),
+        poster: None,
     };
     let (mut facts, _) = every_event();
     facts.push(Fact::Happened(opening(), renamed.into()));

@@ -198,6 +198,7 @@ async fn what_an_operator_changes_is_shown() {
             opens_at: at(100),
             drains_at: Some(at(200)),
             closes_at: at(300),
+            poster: None,
         }
         .into(),
         PolicyChanged { at: at(2), policy: policy.clone(), changed: Vec::new() }.into(),

@@ -131,6 +131,8 @@ async fn a_cancellation_frees_the_seats_and_with_the_last_one_the_booking_is_can
             showing: evening(),
             freed: seats(freed),
             remaining: seats(remaining),
+            fares: Default::default(),
+            unpaid: false,
         }
         .into()
     };
@@ -153,6 +155,8 @@ async fn a_refund_that_is_due_is_shown_with_its_reason() {
         ticket: ANN,
         payment_reference: payment("pay-2"),
         reason: RefundReason::TooLate,
+        fares: Default::default(),
+        seats: None,
     };
     let views = after(ann_holds().into_iter().chain([due.into()])).await;
     assert_eq!(views.refund("pay-2").await, Some(RefundReason::TooLate));

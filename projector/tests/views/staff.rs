@@ -39,7 +39,17 @@ pub(crate) fn acts() -> Vec<Event> {
     let (ticket, booking, house) = (ANN, booking_id(1), Ticket::HOUSE);
     let came = |n, door: &str| {
         let (check_in, door) = (CheckInId(Uuid::from_u128(n)), door.to_owned());
-        CheckedIn { at, check_in, booking, ticket, showing: evening(), door, entered_at: at }.into()
+        CheckedIn {
+            at,
+            check_in,
+            booking,
+            ticket,
+            showing: evening(),
+            door,
+            entered_at: at,
+            seats: Vec::new(),
+        }
+        .into()
     };
     let block =
         |names| SeatsBlocked { at, showing: matinee(), seats: seats(names), reason: "x".into() }.into();
@@ -51,8 +61,17 @@ pub(crate) fn acts() -> Vec<Event> {
         BookingConfirmed {
             booking: booking_id(9),
             payment_reference: payment("none"),
-            reference: Some("4K9-MQA4".into()),
+            reference: Some("leaked".into()),
             ..guest
+        }
+        .into(),
+        CodeReplaced {
+            at,
+            booking: booking_id(9),
+            ticket: house,
+            payment_reference: payment("none"),
+            showing: evening(),
+            reference: "4K9-MQA4".into(),
         }
         .into(),
         PlanAdded { at, name: PlanName::new("larger").unwrap(), plan: larger }.into(),
@@ -69,10 +88,22 @@ pub(crate) fn acts() -> Vec<Event> {
             taken: seats(&["D1"]),
             seats: seats(&["D1"]),
             blocked: Some("broken".into()),
+            fares: Default::default(),
         }
         .into(),
         came(1, "north"),
+        came(3, "by mistake"),
         came(2, "south"),
+        CheckInUndone {
+            at,
+            check_in: CheckInId(Uuid::from_u128(3)),
+            booking,
+            ticket,
+            showing: evening(),
+            door: "by mistake".into(),
+            entered_at: at,
+        }
+        .into(),
         RefundPaid {
             at,
             refund: RefundId { booking, seats_left: 1 },

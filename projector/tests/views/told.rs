@@ -66,6 +66,7 @@ pub(crate) fn scheduled() -> Event {
         beacon: None,
         plans: asked.plans,
         showings: asked.showings,
+        poster: None,
     }
     .into()
 }
@@ -117,6 +118,7 @@ pub(crate) fn held(ticket: Ticket, hold: HoldId, names: &[&str]) -> Event {
         seats: seats(names),
         expires_at: at(105),
         leave_by: at(140),
+        fares: Default::default(),
     }
     .into()
 }
@@ -133,6 +135,7 @@ pub(crate) fn booked(ticket: Ticket, hold: HoldId, names: &[&str], visit_ended: 
         late: false,
         visit_ended,
         reference: None,
+        fares: Default::default(),
     }
     .into()
 }
@@ -147,6 +150,7 @@ pub(crate) fn swapped(names: &[&str]) -> Event {
         freed: seats(&["A1"]),
         seats: seats(names),
         expires_at: at(105),
+        fares: Default::default(),
     }
     .into()
 }

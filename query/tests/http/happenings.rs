@@ -64,6 +64,10 @@ pub(crate) fn scheduled() -> OpeningScheduled {
         starts_at: at(86_400),
         time_zone: None,
         plan: plan.clone(),
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        venue: None,
     };
     OpeningScheduled {
         titles: Default::default(),
@@ -78,6 +82,7 @@ pub(crate) fn scheduled() -> OpeningScheduled {
         beacon: None,
         showings: vec![showing("evening"), showing("matinee")],
         plans: BTreeMap::from([(plan, hall())]),
+        poster: None,
     }
 }
 
@@ -128,6 +133,7 @@ pub(crate) fn held(ticket: Ticket, hold: HoldId, names: &[&str]) -> Event {
         seats: seats(names),
         expires_at: at(105),
         leave_by: at(140),
+        fares: Default::default(),
     }
     .into()
 }
@@ -152,6 +158,7 @@ pub(crate) fn booked(ticket: Ticket, hold: HoldId, names: &[&str]) -> Event {
         late: false,
         visit_ended: true,
         reference: Some(REFERENCE.to_owned()),
+        fares: Default::default(),
     }
     .into()
 }

@@ -40,7 +40,17 @@ fn won(amount: u64) -> Value {
 
 fn paid_in_vain(reason: RefundReason) -> Event {
     let (booking, hold, payment_reference) = (booking_id(2), hold_id(1), payment("=1+1"));
-    RefundDue { at: at(101), booking, hold, ticket: ANN, payment_reference, reason }.into()
+    RefundDue {
+        at: at(101),
+        booking,
+        hold,
+        ticket: ANN,
+        payment_reference,
+        reason,
+        fares: Default::default(),
+        seats: None,
+    }
+    .into()
 }
 
 /// Ann paid twice for A1 and A2, gave A1 back, was moved to A3, and came in at two doors. The house
@@ -55,7 +65,17 @@ async fn opening_over() -> World {
     let Event::BookingConfirmed(guest) = booked(Ticket::HOUSE, hold_id(2), &["B1"]) else { unreachable!() };
     let came = |n, door: &str| {
         let (check_in, door) = (CheckInId(Uuid::from_u128(n)), door.to_owned());
-        CheckedIn { at, check_in, booking, ticket, showing: evening(), door, entered_at: at }.into()
+        CheckedIn {
+            at,
+            check_in,
+            booking,
+            ticket,
+            showing: evening(),
+            door,
+            entered_at: at,
+            seats: Vec::new(),
+        }
+        .into()
     };
     let acts = [
         held(Ticket::HOUSE, hold_id(2), &["B1"]),
@@ -76,6 +96,8 @@ async fn opening_over() -> World {
             showing: evening(),
             freed: seats(&["A1"]),
             remaining: seats(&["A2"]),
+            fares: Default::default(),
+            unpaid: false,
         }
         .into(),
         RefundPaid { at, refund: RefundId { booking, seats_left: 1 }, ticket, payment_reference: paid() }
@@ -90,6 +112,7 @@ async fn opening_over() -> World {
             taken: seats(&["A3"]),
             seats: seats(&["A3"]),
             blocked: Some("broken".into()),
+            fares: Default::default(),
         }
         .into(),
         came(1, "north"),

@@ -129,6 +129,7 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
             seats: held,
             expires_at: AT,
             leave_by: AT,
+            fares: Default::default(),
         });
         self.happens(BookingConfirmed {
             at: AT,
@@ -141,6 +142,7 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
             late: false,
             visit_ended: true,
             reference: Some("4K9-MQA4".to_owned()),
+            fares: Default::default(),
         });
     }
 }

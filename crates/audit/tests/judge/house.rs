@@ -89,6 +89,7 @@ impl House {
             showings: vec![serde_json::from_value(showing).unwrap()],
             seed_commitment: commitment(&SEED),
             draw_key_id: "a".to_owned(),
+            poster: None,
         };
         house.ask(staff(), Command::Schedule(Box::new(schedule)));
         house
@@ -143,7 +144,10 @@ impl House {
         self.chain = headers.chain;
         let record = Record { key: Some(opening()), value: value.into(), headers };
         self.log.push(StoredRecord { offset: self.log.len() as u64, appended_at: self.now, record });
-        self.opening.fold(&Fact { command_id, digest, event: Arc::clone(&event), numbering: None }).unwrap();
+        let by_visitor = matches!(request.actor, Actor::Visitor(_));
+        self.opening
+            .fold(&Fact { command_id, digest, event: Arc::clone(&event), numbering: None, by_visitor })
+            .unwrap();
         event
     }
 
@@ -201,13 +205,26 @@ impl House {
     pub(crate) fn hold(&mut self, ticket: Ticket, names: &str) -> HoldId {
         let (hold, showing, seats) = (HoldId(self.id()), evening(), seats(names));
         let actor = if ticket == Ticket::HOUSE { staff() } else { Actor::Visitor(ticket) };
-        self.ask(actor, Command::Hold { hold, ticket, showing, seats, wheelchair: false });
+        self.ask(
+            actor,
+            Command::Hold {
+                hold,
+                ticket,
+                showing,
+                seats,
+                wheelchair: false,
+                ticket_types: Default::default(),
+            },
+        );
         hold
     }
 
     pub(crate) fn pay(&mut self, hold: HoldId, payment: &str) -> BookingId {
         let (booking, payment_reference) = (BookingId(self.id()), PaymentReference::new(payment).unwrap());
-        self.ask(shop(), Command::Confirm { booking, hold, payment_reference, seats: None });
+        self.ask(
+            shop(),
+            Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() },
+        );
         booking
     }
 

@@ -61,7 +61,7 @@ pub(crate) fn played() -> Small {
     let wants = |house: &mut House| {
         let hold = usher_events::ids::HoldId(house.id());
         let (ticket, showing, seats) = (four, evening(), seats("A3"));
-        Command::Hold { hold, ticket, showing, seats, wheelchair: false }
+        Command::Hold { hold, ticket, showing, seats, wheelchair: false, ticket_types: Default::default() }
     };
     let wish = wants(&mut house);
     house.try_to(Actor::Visitor(four), wish).expect_err("somebody has it");

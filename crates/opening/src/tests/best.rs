@@ -76,7 +76,13 @@ fn the_best_seats_are_those_where_one_sees_the_stage_wherever_it_is_drawn() {
 
 fn asked(count: u32, category: Option<&str>, relax: Relax) -> Command {
     let best = Best { count, category: category.map(str::to_owned), relax, wheelchair: false };
-    Command::HoldBest { hold: hold_id(1), ticket: ANN, showing: showing_id(EVENING), best }
+    Command::HoldBest {
+        hold: hold_id(1),
+        ticket: ANN,
+        showing: showing_id(EVENING),
+        best,
+        ticket_types: Default::default(),
+    }
 }
 
 fn best(count: u32) -> Command {
@@ -186,7 +192,13 @@ fn the_front_is_where_the_first_row_is_also_when_the_drawing_has_it_below() {
 fn the_best_seats_with_a_wheelchair_have_one_place_for_it_and_the_others_with_that() {
     let with = |count, relax| {
         let best = Best { count, category: None, relax, wheelchair: true };
-        Command::HoldBest { hold: hold_id(1), ticket: ANN, showing: showing_id(EVENING), best }
+        Command::HoldBest {
+            hold: hold_id(1),
+            ticket: ANN,
+            showing: showing_id(EVENING),
+            best,
+            ticket_types: Default::default(),
+        }
     };
     let nothing = Relax::Nothing;
     cinema_where_ben_has(&[]).when(with(1, Relax::Single)).then(held_by_ann(&["E10"]));
@@ -214,8 +226,13 @@ fn who_asks_for_the_best_seats_may_hold_as_many_as_anybody() {
     }
     let showing = showing_id("never");
     let ask = Best { count: 1, category: None, relax: Relax::Nothing, wheelchair: false };
-    let command =
-        |ticket: Ticket, showing| Command::HoldBest { hold: hold_id(1), ticket, showing, best: ask.clone() };
+    let command = |ticket: Ticket, showing| Command::HoldBest {
+        hold: hold_id(1),
+        ticket,
+        showing,
+        best: ask.clone(),
+        ticket_types: Default::default(),
+    };
     let inside = cinema_where_ben_has(&[]);
     inside.when(command(ANN, showing.clone())).then_refused(Refusal::UnknownShowing { showing });
     inside.when(command(CAT, showing_id(EVENING))).then_refused(Refusal::UnknownTicket);

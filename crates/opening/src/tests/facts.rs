@@ -91,6 +91,10 @@ pub(super) fn showing(name: &str) -> Showing {
         starts_at: at(86_400),
         time_zone: None,
         plan,
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        venue: None,
     }
 }
 
@@ -112,6 +116,7 @@ pub(super) fn schedule() -> Schedule {
         showings: vec![showing(EVENING), showing("matinee")],
         seed_commitment: commitment(&SEED),
         draw_key_id: "key-1".to_owned(),
+        poster: None,
     }
 }
 
@@ -136,6 +141,7 @@ pub(super) fn scheduled_as(asked: Schedule) -> Event {
         beacon: asked.beacon,
         plans: asked.plans,
         showings: asked.showings,
+        poster: None,
     }
     .into()
 }
@@ -283,6 +289,7 @@ pub(super) fn held(now: Timestamp, hold: u8, ticket: Ticket, names: &[&str]) -> 
         seats: seats(names),
         expires_at: now.plus_s(300),
         leave_by: at(601).max(now.plus_s(300)),
+        fares: Default::default(),
     }
     .into()
 }
@@ -297,6 +304,7 @@ pub(super) fn swapped(now: Timestamp, hold: u8, ticket: Ticket, freed: &[&str], 
         freed: seats(freed),
         seats: seats(names),
         expires_at: at(302),
+        fares: Default::default(),
     }
     .into()
 }
@@ -319,6 +327,8 @@ pub(super) fn cancelled(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) 
         showing: showing_id(EVENING),
         freed: seats(names),
         remaining: vec![],
+        fares: Default::default(),
+        unpaid: false,
     }
 }
 
@@ -335,6 +345,7 @@ pub(super) fn booked(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) -> 
         late: false,
         visit_ended: true,
         reference: Some(nth_reference(0)),
+        fares: Default::default(),
     }
 }
 
@@ -345,7 +356,16 @@ pub(super) fn nth_reference(n: u64) -> String {
 
 pub(super) fn refund_due(now: Timestamp, id: u8, ticket: Ticket, reason: RefundReason) -> RefundDue {
     let (booking, hold) = (booking_id(id), hold_id(id));
-    RefundDue { at: now, booking, hold, ticket, payment_reference: payment("p-1"), reason }
+    RefundDue {
+        at: now,
+        booking,
+        hold,
+        ticket,
+        payment_reference: payment("p-1"),
+        reason,
+        fares: Default::default(),
+        seats: None,
+    }
 }
 
 // --- commands ---------------------------------------------------------------
@@ -357,11 +377,18 @@ pub(super) fn hold(hold: u8, ticket: Ticket, names: &[&str]) -> Command {
         showing: showing_id(EVENING),
         seats: seats(names),
         wheelchair: false,
+        ticket_types: Default::default(),
     }
 }
 
 pub(super) fn swap(hold: u8, ticket: Ticket, names: &[&str]) -> Command {
-    Command::Swap { hold: hold_id(hold), ticket, seats: seats(names), wheelchair: false }
+    Command::Swap {
+        hold: hold_id(hold),
+        ticket,
+        seats: seats(names),
+        wheelchair: false,
+        ticket_types: Default::default(),
+    }
 }
 
 pub(super) fn extend(hold: u8, ticket: Ticket, extension: u8) -> Command {
@@ -374,13 +401,19 @@ pub(super) fn release(hold: u8, ticket: Ticket) -> Command {
 
 pub(super) fn confirm(booking: u8, hold: u8, reference: &str) -> Command {
     let payment_reference = payment(reference);
-    Command::Confirm { booking: booking_id(booking), hold: hold_id(hold), payment_reference, seats: None }
+    Command::Confirm {
+        booking: booking_id(booking),
+        hold: hold_id(hold),
+        payment_reference,
+        seats: None,
+        paid: Default::default(),
+    }
 }
 
 /// A payment that says which seats it was for.
 pub(super) fn confirm_for(booking: u8, hold: u8, reference: &str, names: &[&str]) -> Command {
     let (booking, hold, payment_reference) = (booking_id(booking), hold_id(hold), payment(reference));
-    Command::Confirm { booking, hold, payment_reference, seats: Some(seats(names)) }
+    Command::Confirm { booking, hold, payment_reference, seats: Some(seats(names)), paid: Default::default() }
 }
 
 pub(super) fn cancel(booking: u8) -> Command {
@@ -403,15 +436,20 @@ pub(super) fn change_policy(patch: serde_json::Value) -> Command {
 pub(super) fn command_of(event: &Event) -> Option<Command> {
     Some(match event.clone() {
         Event::OpeningScheduled(_) => Command::Schedule(Box::new(schedule())),
-        Event::SeatsHeld(SeatsHeld { hold, ticket, showing, seats, .. }) => {
-            Command::Hold { hold, ticket, showing, seats, wheelchair: false }
-        }
+        Event::SeatsHeld(SeatsHeld { hold, ticket, showing, seats, .. }) => Command::Hold {
+            hold,
+            ticket,
+            showing,
+            seats,
+            wheelchair: false,
+            ticket_types: Default::default(),
+        },
         Event::HoldExtended(HoldExtended { hold, ticket, extension, .. }) => {
             Command::Extend { hold, ticket, extension }
         }
         Event::BookingConfirmed(BookingConfirmed { booking, hold, payment_reference, .. })
         | Event::RefundDue(RefundDue { booking, hold, payment_reference, .. }) => {
-            Command::Confirm { booking, hold, payment_reference, seats: None }
+            Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() }
         }
         Event::BookingCancelled(BookingCancelled { booking, freed, remaining, .. }) => {
             let seat = freed.into_iter().next().filter(|_| !remaining.is_empty());

@@ -16,6 +16,7 @@ fn fact(id: u128, event: Event) -> Fact {
         digest: Hash::default(),
         event: event.into(),
         numbering: None,
+        by_visitor: false,
     }
 }
 

@@ -60,6 +60,7 @@ fn the_same_seat_of_another_showing_is_another_seat() {
             showing,
             seats: seats(&["A1"]),
             wheelchair: false,
+            ticket_types: Default::default(),
         })
         .event();
 }
@@ -94,7 +95,14 @@ fn a_showing_is_sold_until_the_policy_says_and_by_the_house_after_that() {
         late.when(hold(1, ANN, &["A1"])).then_refused(refusal());
         let best = Best { count: 1, category: None, relax: Relax::Nothing, wheelchair: false };
         let (ticket, showing) = (ANN, showing_id(EVENING));
-        late.when(Command::HoldBest { hold: hold_id(1), ticket, showing, best }).then_refused(refusal());
+        late.when(Command::HoldBest {
+            hold: hold_id(1),
+            ticket,
+            showing,
+            best,
+            ticket_types: Default::default(),
+        })
+        .then_refused(refusal());
         late.when_by(Actor::Operator("desk".into()), hold(1, Ticket::HOUSE, &["A1"])).event();
     }
 }
@@ -125,6 +133,7 @@ fn a_hold_names_seats_that_exist_each_once_and_at_least_one() {
         showing: showing.clone(),
         seats: seats(&["A1"]),
         wheelchair: false,
+        ticket_types: Default::default(),
     };
     inside.when(command).then_refused(Refusal::UnknownShowing { showing });
 }
@@ -204,8 +213,13 @@ fn the_shop_extends_its_customers_hold_within_the_same_bounds() {
 
 #[test]
 fn a_payment_under_way_is_not_overtaken_by_the_holds_end_while_there_are_extensions() {
-    let start =
-        PaymentStarted { at: at(3), hold: hold_id(1), ticket: ANN, payment: PaymentId(Uuid::from_u128(7)) };
+    let start = PaymentStarted {
+        at: at(3),
+        hold: hold_id(1),
+        ticket: ANN,
+        payment: PaymentId(Uuid::from_u128(7)),
+        pay_by: None,
+    };
     let mut paying = given(ann_inside()).and(held(at(2), 1, ANN, &["A1"])).and(start.into());
     paying.now = at(302);
     let happened = paying.timers();

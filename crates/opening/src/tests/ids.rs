@@ -113,7 +113,15 @@ fn a_digest_depends_on_the_opening_the_verb_and_all_of_the_content() {
     let seats: Vec<SeatId> = seats(&["A1"]);
     assert_eq!(hold(1, ANN, &["A1"]).digest(&other), {
         let showing = showing_id(EVENING);
-        Command::Hold { hold: hold_id(1), ticket: ANN, showing, seats, wheelchair: false }.digest(&other)
+        Command::Hold {
+            hold: hold_id(1),
+            ticket: ANN,
+            showing,
+            seats,
+            wheelchair: false,
+            ticket_types: Default::default(),
+        }
+        .digest(&other)
     });
 }
 
@@ -173,6 +181,7 @@ fn whoever_takes_a_timers_id_stops_no_timer() {
             showing: showing_id(EVENING),
             seats: seats(&["B1"]),
             wheelchair: false,
+            ticket_types: Default::default(),
         });
         inside.done(Command::Release { hold, ticket: BEN });
     }
@@ -208,6 +217,7 @@ fn whoever_takes_the_id_of_anothers_command_keeps_nobody_out() {
             showing: showing_id(EVENING),
             seats,
             wheelchair: false,
+            ticket_types: Default::default(),
         });
         line.done(Command::Release { hold, ticket: BEN });
         line.done(command);

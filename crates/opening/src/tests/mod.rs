@@ -4,8 +4,10 @@ mod admission;
 mod beacon;
 mod best;
 mod claims;
+mod door;
 mod draw;
 mod facts;
+mod fares;
 mod framework;
 mod holds;
 mod house;
@@ -19,6 +21,7 @@ mod schedule;
 mod settlement;
 mod shares;
 mod showings;
+mod slow_payments;
 mod staff;
 mod states;
 mod swapping;
@@ -74,13 +77,14 @@ impl Given {
             Some(command) => {
                 let digest = command.digest(&opening_id());
                 let id = command.own_id(&digest).unwrap_or_else(|| schedule_id(&opening_id()));
-                Fact { command_id: id, digest, event: event.into(), numbering: None }
+                Fact { command_id: id, digest, event: event.into(), numbering: None, by_visitor: false }
             }
             None => Fact {
                 command_id: CommandId(Uuid::from_u128(self.folded << 64)),
                 digest: Hash::default(),
                 event: event.into(),
                 numbering: None,
+                by_visitor: false,
             },
         };
         self.opening.fold(&fact).unwrap();
@@ -130,11 +134,18 @@ impl Given {
 
     /// Decides `command` and lets its event happen.
     fn done(&mut self, command: Command) -> Event {
-        let Outcome { request, decided } = self.when(command);
+        self.done_by(usual_actor(&command), command)
+    }
+
+    #[track_caller]
+    fn done_by(&mut self, actor: Actor, command: Command) -> Event {
+        let Outcome { request, decided } = self.when_by(actor, command);
         match decided {
             Ok(Decision::Accepted(event)) => {
+                let by_visitor = matches!(request.actor, Actor::Visitor(_));
                 let Request { id: command_id, digest, .. } = request;
-                let fact = Fact { command_id, digest, event: event.clone().into(), numbering: None };
+                let fact =
+                    Fact { command_id, digest, event: event.clone().into(), by_visitor, numbering: None };
                 self.opening.fold(&fact).unwrap();
                 event
             }

@@ -24,7 +24,14 @@ fn companions_with_wheelchairs() -> Policy {
 
 fn with_a_wheelchair(names: &[&str]) -> Command {
     let (hold, showing) = (hold_id(1), showing_id(EVENING));
-    Command::Hold { hold, ticket: ANN, showing, seats: seats(names), wheelchair: true }
+    Command::Hold {
+        hold,
+        ticket: ANN,
+        showing,
+        seats: seats(names),
+        wheelchair: true,
+        ticket_types: Default::default(),
+    }
 }
 
 fn against(rule: PlaceRule, names: &[&str], alternative: Option<&[&str]>) -> Refusal {

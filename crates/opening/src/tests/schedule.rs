@@ -99,12 +99,27 @@ fn an_opening_may_begin_empty_and_at_once() {
 // --- rescheduling -----------------------------------------------------------
 
 fn move_to(opens_at: Option<Timestamp>, closes_at: Option<Timestamp>) -> Command {
-    Command::Reschedule { titles: Default::default(), title: None, opens_at, drains_at: None, closes_at }
+    Command::Reschedule {
+        titles: Default::default(),
+        title: None,
+        opens_at,
+        drains_at: None,
+        closes_at,
+        poster: None,
+    }
 }
 
 fn as_scheduled(now: Timestamp) -> OpeningRescheduled {
     let Schedule { title, opens_at, drains_at, closes_at, .. } = schedule();
-    OpeningRescheduled { titles: Default::default(), at: now, title, opens_at, drains_at, closes_at }
+    OpeningRescheduled {
+        titles: Default::default(),
+        at: now,
+        title,
+        opens_at,
+        drains_at,
+        closes_at,
+        poster: None,
+    }
 }
 
 #[test]
@@ -119,6 +134,7 @@ fn what_a_change_does_not_name_stays() {
         opens_at: None,
         drains_at: Some(Some(at(50))),
         closes_at: None,
+        poster: None,
     };
     let event = OpeningRescheduled {
         title: "Second night".to_owned(),
@@ -133,6 +149,7 @@ fn what_a_change_does_not_name_stays() {
         opens_at: None,
         drains_at: Some(None),
         closes_at: None,
+        poster: None,
     };
     let Event::OpeningRescheduled(without) = drains.when(command).event() else {
         panic!("taking the drain away reschedules");
@@ -194,6 +211,7 @@ fn plans_and_showings_are_added_while_open_and_their_seats_are_sold() {
             showing,
             seats: seats(&["A1"]),
             wheelchair: false,
+            ticket_types: Default::default(),
         })
         .event();
     inside.when(Command::Pause).event();

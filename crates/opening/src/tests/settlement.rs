@@ -70,6 +70,8 @@ fn another_payment_of_a_booked_hold_goes_back() {
         hold: hold_id(1),
         payment_reference: payment("p-2"),
         reason: RefundReason::AlreadyBooked,
+        amount: None,
+        refund: usher_events::ids::RefundId { booking: booking_id(2), seats_left: 0 },
     };
     assert_eq!(refunded.resource(&confirm(7, 1, "p-2")), resource);
 }

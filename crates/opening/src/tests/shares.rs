@@ -17,7 +17,7 @@ fn payment_id(id: u8) -> PaymentId {
 }
 
 fn start_payment(hold: u8, payment: u8) -> Command {
-    Command::StartPayment { hold: hold_id(hold), payment: payment_id(payment) }
+    Command::StartPayment { hold: hold_id(hold), payment: payment_id(payment), pay_by: None }
 }
 
 fn end_payment(hold: u8, payment: u8) -> Command {
@@ -116,7 +116,8 @@ fn who_left_and_then_booked_late_had_their_turn() {
 #[test]
 fn seats_stay_as_they_are_while_somebody_pays_for_them() {
     let mut ann = given(ann_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
-    let started = PaymentStarted { at: at(2), hold: hold_id(1), ticket: ANN, payment: payment_id(1) };
+    let started =
+        PaymentStarted { at: at(2), hold: hold_id(1), ticket: ANN, payment: payment_id(1), pay_by: None };
     ann.when_by(Actor::Visitor(ANN), start_payment(1, 1)).then(started.clone());
     ann.when_by(Actor::Visitor(BEN), start_payment(1, 1)).then_refused(Refusal::UnknownHold);
     ann.done(start_payment(1, 1));

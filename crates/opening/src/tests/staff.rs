@@ -1,25 +1,24 @@
-//! What staff do after the sale has begun: other seats, other halls, the door, refunds.
+//! What staff do after the sale has begun: other seats, other halls, refunds.
 
 use usher_events::event::{Event, RefundReason};
-use usher_events::ids::{CheckInId, RefundId};
+use usher_events::ids::RefundId;
 use usher_events::plan::{Money, OpensAt, Plan, SeatKind, Showing};
-use uuid::Uuid;
 
 use super::facts::*;
-use super::{Command, Given, Refusal, Resource, at, given};
-use crate::{Arrival, CheckIn, ShowingPatch};
+use super::{Command, Given, Refusal, at, given};
+use crate::ShowingPatch;
 
 impl Given {
     /// Staff do this, under an id of its own.
     #[track_caller]
-    fn staff(&mut self, command: Command) -> Event {
+    pub(super) fn staff(&mut self, command: Command) -> Event {
         let event = self.when(command).event();
         self.happened(event.clone());
         event
     }
 
     /// The showing may get this plan from now on, by the command that comes back.
-    fn with_plan(&mut self, name: &str, change: impl FnOnce(&mut Plan)) -> Command {
+    pub(super) fn with_plan(&mut self, name: &str, change: impl FnOnce(&mut Plan)) -> Command {
         let mut plan = hall();
         change(&mut plan);
         self.staff(Command::AddPlan { name: plan_name(name), plan: plan.into() });
@@ -38,12 +37,12 @@ impl Given {
 }
 
 /// Ann has booked A1 and A2, and Ben holds A3.
-fn sold() -> Given {
+pub(super) fn sold() -> Given {
     let ann = given(ann_and_ben_inside()).and(held(at(2), 1, ANN, &["A1", "A2"]));
     ann.and(booked(at(3), 1, ANN, &["A1", "A2"]).into()).and(held(at(4), 2, BEN, &["A3"]))
 }
 
-fn move_to(names: &[&str], block: Option<&str>) -> Command {
+pub(super) fn move_to(names: &[&str], block: Option<&str>) -> Command {
     Command::Move { booking: booking_id(1), seats: seats(names), block: block.map(str::to_owned) }
 }
 
@@ -179,33 +178,6 @@ fn the_houses_seats_go_on_sale_and_stay_on_sale_in_a_larger_hall() {
     });
     sold.staff(more);
     assert_eq!(sold.for_ben("B1 B2 B4"), "B1 B4");
-}
-
-fn arrive(id: u128, door: &str, offline_s: Option<i64>) -> Command {
-    let arrival = Arrival {
-        reference: nth_reference(0),
-        showing: Some(showing_id(EVENING)),
-        door: door.to_owned(),
-        entered_at: offline_s.map(at),
-    };
-    Command::CheckIn { check_in: CheckInId(Uuid::from_u128(0x5000 + id)), arrival }
-}
-
-#[test]
-fn a_booking_comes_in_once_and_a_door_without_a_network_shows_who_came_twice() {
-    let mut doors = sold().and(closed(at(100)));
-    doors.done(arrive(1, "North", None));
-    // Its answer was lost, so the door let them in by itself.
-    doors.when(arrive(1, "North", Some(100))).then_repeated();
-    let first = CheckIn { at: at(100), door: "North".to_owned() };
-    doors
-        .when(arrive(2, "South", None))
-        .then_refused(Refusal::AlreadyIn { reference: nth_reference(0), first: first.clone() });
-    doors.done(arrive(3, "South", Some(90)));
-    let Resource::Guests { check_ins, .. } = doors.resource(&arrive(3, "South", None)) else { panic!() };
-    assert_eq!(check_ins, [first, CheckIn { at: at(90), door: "South".to_owned() }]);
-    (4..18).for_each(|id| drop(doors.done(arrive(id, "South", Some(90)))));
-    assert!(matches!(doors.when(arrive(18, "South", Some(90))).decided, Err(Refusal::AlreadyIn { .. })));
 }
 
 #[test]

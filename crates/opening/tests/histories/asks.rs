@@ -213,6 +213,7 @@ fn hold() -> impl Strategy<Value = Command> {
             showing,
             seats,
             wheelchair,
+            ticket_types: Default::default(),
         },
     )
 }
@@ -226,6 +227,7 @@ fn hold_best() -> impl Strategy<Value = Command> {
         ticket,
         showing,
         best,
+        ticket_types: Default::default(),
     })
 }
 
@@ -236,6 +238,7 @@ fn swap() -> impl Strategy<Value = Command> {
         ticket,
         seats,
         wheelchair,
+        ticket_types: Default::default(),
     })
 }
 
@@ -258,6 +261,7 @@ fn confirm() -> impl Strategy<Value = Command> {
         hold: HoldId(hold),
         payment_reference: PaymentReference::new(&format!("p-{payment}")).unwrap(),
         seats,
+        paid: Default::default(),
     })
 }
 
@@ -275,6 +279,7 @@ fn reschedule() -> impl Strategy<Value = Command> {
             opens_at,
             drains_at,
             closes_at,
+            poster: None,
         },
     )
 }
@@ -313,6 +318,10 @@ fn showing() -> impl Strategy<Value = Showing> {
         starts_at: at(9_000),
         time_zone: None,
         plan,
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        venue: None,
     })
 }
 
@@ -437,6 +446,10 @@ fn schedule() -> impl Strategy<Value = Schedule> {
                 starts_at: at(9_000),
                 time_zone: None,
                 plan: name.clone(),
+                ends_at: None,
+                prices: Default::default(),
+                region: None,
+                venue: None,
             };
             Schedule {
                 titles: Default::default(),
@@ -450,6 +463,7 @@ fn schedule() -> impl Strategy<Value = Schedule> {
                 showings: vec![showing("evening"), showing("matinee")],
                 seed_commitment: commitment(&SEED),
                 draw_key_id: "key-1".to_owned(),
+                poster: None,
             }
         },
     )

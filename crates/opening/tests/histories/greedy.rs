@@ -94,6 +94,10 @@ fn schedule(claims: bool, random: &mut StdRng) -> Schedule {
         starts_at: at(90_000),
         time_zone: None,
         plan: hall.clone(),
+        ends_at: None,
+        prices: Default::default(),
+        region: None,
+        venue: None,
     };
     Schedule {
         titles: Default::default(),
@@ -111,6 +115,7 @@ fn schedule(claims: bool, random: &mut StdRng) -> Schedule {
         showings: SHOWINGS.map(showing).into(),
         seed_commitment: commitment(&SEED),
         draw_key_id: "key-1".to_owned(),
+        poster: None,
     }
 }
 
@@ -184,9 +189,16 @@ impl Person {
         let count = if random.random_bool(0.7) { 4 } else { random.random_range(1..=3) };
         if random.random_bool(0.5) {
             let best = Best { count, category: None, relax: Relax::Split, wheelchair: false };
-            return Command::HoldBest { hold, ticket, showing, best };
+            return Command::HoldBest { hold, ticket, showing, best, ticket_types: Default::default() };
         }
-        Command::Hold { hold, ticket, showing, seats: seats(count, random), wheelchair: false }
+        Command::Hold {
+            hold,
+            ticket,
+            showing,
+            seats: seats(count, random),
+            wheelchair: false,
+            ticket_types: Default::default(),
+        }
     }
 
     /// Does something else with a hold that they have or had.
@@ -195,9 +207,11 @@ impl Person {
         Some(match act {
             Act::Swap => {
                 let seats = seats(random.random_range(1..=4), random);
-                Command::Swap { hold, ticket, seats, wheelchair: false }
+                Command::Swap { hold, ticket, seats, wheelchair: false, ticket_types: Default::default() }
             }
-            Act::StartPayment => Command::StartPayment { hold, payment: PaymentId(uuid(random)) },
+            Act::StartPayment => {
+                Command::StartPayment { hold, payment: PaymentId(uuid(random)), pay_by: None }
+            }
             Act::Extend => Command::Extend { hold, ticket, extension: ExtensionId(uuid(random)) },
             _ => Command::Release { hold, ticket },
         })
@@ -212,7 +226,7 @@ impl Person {
                 let booking = BookingId(uuid(random));
                 self.bookings.push(booking);
                 let payment_reference = PaymentReference::new("card").unwrap();
-                Command::Confirm { booking, hold, payment_reference, seats: None }
+                Command::Confirm { booking, hold, payment_reference, seats: None, paid: Default::default() }
             }
         };
         Step::Ask { actor: Actor::Merchant("shop".into()), key: 0, command }

@@ -78,7 +78,14 @@ impl Life {
                 (
                     Actor::Visitor(*ticket),
                     CommandId(hold.0),
-                    Command::Hold { hold, ticket: *ticket, showing, seats, wheelchair: false },
+                    Command::Hold {
+                        hold,
+                        ticket: *ticket,
+                        showing,
+                        seats,
+                        wheelchair: false,
+                        ticket_types: Default::default(),
+                    },
                 )
             }
             Step::Ask { actor, key, command } => {
@@ -134,6 +141,7 @@ impl Life {
                     showing,
                     seats: seats.collect(),
                     wheelchair: false,
+                    ticket_types: Default::default(),
                 }
             }
             Some(TicketState::Inside | TicketState::Spent | TicketState::Left) => {
@@ -151,7 +159,16 @@ impl Life {
                     0 | 1 => return Some((visitor, Command::Release { hold, ticket })),
                     2..6 => {
                         let seats = SeatId::new(&format!("A{}", pick % 6 + 1)).into_iter().collect();
-                        return Some((visitor, Command::Swap { hold, ticket, seats, wheelchair: false }));
+                        return Some((
+                            visitor,
+                            Command::Swap {
+                                hold,
+                                ticket,
+                                seats,
+                                wheelchair: false,
+                                ticket_types: Default::default(),
+                            },
+                        ));
                     }
                     6..9 => {
                         let extension = ExtensionId(id(3));
@@ -160,7 +177,13 @@ impl Life {
                     _ => {}
                 }
                 let payment_reference = PaymentReference::new("p-1").ok()?;
-                let command = Command::Confirm { booking, hold, payment_reference, seats: None };
+                let command = Command::Confirm {
+                    booking,
+                    hold,
+                    payment_reference,
+                    seats: None,
+                    paid: Default::default(),
+                };
                 return Some((Actor::Merchant("shop".into()), command));
             }
             Some(TicketState::Done) => {
@@ -266,7 +289,13 @@ impl Life {
         };
         self.rules.apply(&event, &request.actor.to_string(), wheelchair)?;
         let numbering = request.command.drawn().map(|drawn| drawn.numbering.clone());
-        let fact = Fact { command_id: request.id, digest: request.digest, event: event.into(), numbering };
+        let fact = Fact {
+            command_id: request.id,
+            digest: request.digest,
+            event: event.into(),
+            numbering,
+            by_visitor: matches!(request.actor, usher_events::ids::Actor::Visitor(_)),
+        };
         self.opening.fold(&fact).unwrap();
         self.history.push(Happened::Fact(fact));
         Ok(())

@@ -102,6 +102,7 @@ fn held(script: &Script, visitor: u32) -> Event {
         seats: seats(),
         expires_at: AT,
         leave_by: AT,
+        fares: Default::default(),
     }
     .into()
 }
@@ -118,6 +119,7 @@ fn booked(script: &Script, visitor: u32) -> Event {
         late: false,
         visit_ended: true,
         reference: None,
+        fares: Default::default(),
     }
     .into()
 }

@@ -36,6 +36,7 @@ fn scheduled() -> Event {
         beacon: None,
         showings: Vec::new(),
         plans: BTreeMap::new(),
+        poster: None,
     }
     .into()
 }

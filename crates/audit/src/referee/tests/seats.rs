@@ -34,7 +34,17 @@ fn broken_inside(events: impl IntoIterator<Item = Event>) -> Vec<(u64, Broken)> 
 
 pub(super) fn held_by(ticket: Ticket, id: u128, names: &[&str]) -> Event {
     let (showing, seats) = (evening(), seats(names));
-    SeatsHeld { at: AT, hold: hold_id(id), ticket, showing, seats, expires_at: AT, leave_by: AT }.into()
+    SeatsHeld {
+        at: AT,
+        hold: hold_id(id),
+        ticket,
+        showing,
+        seats,
+        expires_at: AT,
+        leave_by: AT,
+        fares: Default::default(),
+    }
+    .into()
 }
 
 fn held(id: u128, names: &[&str]) -> Event {
@@ -69,6 +79,7 @@ fn booked_by(ticket: Ticket, id: u128, names: &[&str]) -> BookingConfirmed {
         late: false,
         visit_ended: false,
         reference: None,
+        fares: Default::default(),
     }
 }
 
@@ -85,6 +96,8 @@ fn cancelled(id: u128, names: &[&str]) -> Event {
         showing: evening(),
         freed: seats(names),
         remaining: vec![],
+        fares: Default::default(),
+        unpaid: false,
     }
     .into()
 }
@@ -133,7 +146,17 @@ fn seats_are_chosen_inside_and_by_the_house() {
 
 fn refund(id: u128, name: &str, reason: RefundReason) -> Event {
     let (booking, hold, payment_reference) = (BookingId(Uuid::from_u128(9)), hold_id(id), payment(name));
-    RefundDue { at: AT, booking, hold, ticket: ANN, payment_reference, reason }.into()
+    RefundDue {
+        at: AT,
+        booking,
+        hold,
+        ticket: ANN,
+        payment_reference,
+        reason,
+        fares: Default::default(),
+        seats: None,
+    }
+    .into()
 }
 
 #[test]
@@ -190,6 +213,7 @@ fn nobodys_time_ends_before_they_were_told() {
             seats,
             expires_at: until,
             leave_by: until,
+            fares: Default::default(),
         };
         broken_inside([held.into(), later(expired(1, &["G7"]), seconds)])
     };
