@@ -53,8 +53,13 @@ def services(ecs: Any, cluster: str, *names: str) -> list[Any]:
 def image_of(ecs: Any, cluster: str, name: str) -> str:
     """The image that a service runs."""
     [service] = services(ecs, cluster, name)
+    return str(container_of(ecs, service)["image"])
+
+
+def container_of(ecs: Any, service: Any) -> Any:
+    """usher's container in the service's task definition."""
     definition = ecs.describe_task_definition(taskDefinition=service["taskDefinition"])["taskDefinition"]
-    return next(str(it["image"]) for it in definition["containerDefinitions"] if it["name"] == "usher")
+    return next(it for it in definition["containerDefinitions"] if it["name"] == "usher")
 
 
 def define(ecs: Any, family: str, image: str) -> str:

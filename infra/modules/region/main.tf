@@ -14,6 +14,19 @@ locals {
   }
 }
 
+# `infra/failover` leaves a parameter here when it stops this environment.
+data "aws_ssm_parameters_by_path" "superseded" {
+  path            = "/${local.name}/superseded"
+  with_decryption = false
+
+  lifecycle {
+    postcondition {
+      condition     = length(self.names) == 0
+      error_message = "${local.name} was stopped by a failover. An apply would restart it on an outdated log and sell seats twice. See Failback in docs/disaster-recovery.md."
+    }
+  }
+}
+
 module "key" {
   source = "../key"
   name   = local.name

@@ -80,6 +80,10 @@ def test_the_first_apply_of_prod_succeeds_and_destroy_is_refused(workspace: Work
 
     assert "Instance cannot be destroyed" in workspace.terraform("prod", "destroy", "-auto-approve").stderr
     assert len(boto3.client("ecs").list_services(cluster="usher-prod")["serviceArns"]) == 5, "nothing was deleted"
-    # Teardown in docs/aws.md.
+
+    # As infra/failover leaves it.
+    boto3.client("ssm").put_parameter(Name="/usher-prod/superseded/by", Value="usher-dr", Type="String")
+    assert "was stopped by a failover" in workspace.terraform("prod", "apply", "-auto-approve").stderr
+    # Teardown in docs/aws.md, and Failback in docs/disaster-recovery.md.
     workspace.run("prod", "state", "rm", "module.usher.module.guard")
     workspace.run("prod", "plan", "-destroy", "-var=deletion_protection=false")
