@@ -19,13 +19,14 @@ Document = dict[str, Any]
 
 
 class ControlPlane(HTTPServer):
-    """The standby's region. The primary's region does not respond."""
+    """The standby's region. The primary's responds only while `primary_roles` is set."""
 
     def __init__(self, primary: Deployment, create: Callable[[Root], Deployment], folder: Path) -> None:
         """`create` starts the standby's servers. `folder` is its Terraform root."""
         super().__init__(("127.0.0.1", 0), Handler)
         self.primary, self.create, self.folder = primary, create, folder
         self.standby: Deployment | None = None
+        self.primary_roles: dict[str, Process] | None = None
         self.definitions: dict[str, Document] = {}
         self.services: dict[str, Document] = {}
         self.processes: dict[str, Process] = {}
@@ -58,13 +59,23 @@ class ControlPlane(HTTPServer):
                 return {}
             case "RunTask":
                 role = self.definitions[asked["taskDefinition"]]["family"].rpartition("-")[2]
-                self._start(role, asked["taskDefinition"])
+                self._start(role, asked["taskDefinition"], *asked["overrides"]["containerOverrides"])
                 return {"tasks": [{"taskArn": role}]}
             case "DescribeTasks":
                 code = self.processes[asked["tasks"][0]].child.poll()
                 status = "RUNNING" if code is None else "STOPPED"
                 return {"tasks": [{"lastStatus": status, "containers": [{"name": "usher", "exitCode": code}]}]}
         raise NotImplementedError(action)
+
+    def primary_ecs(self, action: str, asked: Document) -> Document:
+        assert self.primary_roles and asked["cluster"] == self.primary.name
+        if action == "UpdateService":
+            assert asked["desiredCount"] == 0
+            self.primary_roles[asked["service"]].child.terminate()
+            return {}
+        assert action == "DescribeServices"
+        running = {name: int(self.primary_roles[name].child.poll() is None) for name in asked["services"]}
+        return {"services": [{"serviceName": it, "runningCount": running[it], "pendingCount": 0} for it in running]}
 
     def _load(self, made: Root) -> None:
         self.made = made
@@ -92,11 +103,12 @@ class ControlPlane(HTTPServer):
             if service["desiredCount"]:
                 self._start(name, service["taskDefinition"])
 
-    def _start(self, role: str, definition: str) -> None:
+    def _start(self, role: str, definition: str, override: Document | None = None) -> None:
         network = self.primary if role == "follow" else self.standby
         assert network
         copy = self.folder / "efs" if role in ("follow", "restore") else None
-        self.processes[role] = network.start(role, self.definitions[definition]["containerDefinitions"][0], copy)
+        container = self.definitions[definition]["containerDefinitions"][0] | (override or {})
+        self.processes[role] = network.start(role, container, copy)
 
     def _describe(self, name: str) -> Document:
         runs = name in self.processes and self.processes[name].child.poll() is None
@@ -104,7 +116,7 @@ class ControlPlane(HTTPServer):
         if runs and name in SERVING and self.standby and self.standby.is_healthy(name):
             state = "COMPLETED"
         deployment = {"taskDefinition": self.services[name]["taskDefinition"], "rolloutState": state}
-        return self.services[name] | {"runningCount": int(runs), "deployments": [deployment]}
+        return self.services[name] | {"runningCount": int(runs), "pendingCount": 0, "deployments": [deployment]}
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -114,9 +126,11 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        action = self.headers.get("X-Amz-Target", "").rpartition(".")[2]
         if f"/{self.server.primary.region}/" in self.headers.get("Authorization", ""):
-            return
-        if action := self.headers.get("X-Amz-Target", "").rpartition(".")[2]:
+            if self.server.primary_roles:
+                self._respond(f"primary {action}", json.dumps(self.server.primary_ecs(action, json.loads(body))))
+        elif action:
             asked = json.loads(body)
             call = " ".join([action, asked.get("service") or asked.get("taskDefinition", "").partition(":")[0]])
             self._respond(call, json.dumps(self.server.ecs(action, asked)))

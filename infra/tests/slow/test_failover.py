@@ -1,4 +1,4 @@
-"""A region is lost during a sale, and the command in docs/disaster-recovery.md moves the sale to the standby."""
+"""The command in docs/disaster-recovery.md moves a sale to the standby, from a lost region and from a running one."""
 
 import itertools
 import json
@@ -19,14 +19,13 @@ import pytest
 from control_plane import ControlPlane
 
 from applied import Root, root
-from deployment import Deployment
-from processes import until
+from deployment import SERVING, Deployment
+from processes import WITHIN_S, until
 from servers import Postgres
 from visitors import Visitor, request, scan, schedule
 from workspace import INFRA
 
 OPENING = "/v1/openings/premiere"
-RPO_S = 5
 # The script is killed just after each of these calls, and run again.
 INTERRUPTIONS = ["terraform apply", "RunTask usher-dr-migrate", "UpdateService command", "AssociateAlias"]
 
@@ -101,17 +100,47 @@ def hosted_zone() -> str:
     return str(zone)
 
 
-@pytest.mark.usefixtures("aws")
-@pytest.mark.parametrize("interruptions", [[], INTERRUPTIONS], ids=["at once", "interrupted"])
-def test_tickets_sold_before_a_failover_scan_after_it(
-    cleanup: ExitStack, tmp_path: Path, interruptions: list[str]
-) -> None:
-    zone, version = hosted_zone(), root("prod").one("aws_db_instance")["engine_version"]
-    stacks = [Stack(cleanup, tmp_path / name) for name in ("first", "second")]
-    prod = Deployment(cleanup, root("prod"), Postgres(cleanup, version), stacks[0].brokers, tmp_path / "prod")
-    receivers = {
-        "receivers": json.dumps([{"name": "shop", "url": f"{prod.url}/metrics", "secrets": [f"whsec_{'A' * 43}="]}])
-    }
+class Regions:
+    """prod in the middle of a sale, and a standby that follows it."""
+
+    def __init__(self, cleanup: ExitStack, folder: Path) -> None:
+        self.zone, version = hosted_zone(), root("prod").one("aws_db_instance")["engine_version"]
+        self.first, second = (Stack(cleanup, folder / name) for name in ("first", "second"))
+        self.prod = Deployment(cleanup, root("prod"), Postgres(cleanup, version), self.first.brokers, folder / "prod")
+        self.receivers = add_webhook_receiver(f"{self.prod.url}/metrics")
+        self.roles = dict(zip(SERVING, self.prod.start_all(), strict=True))
+
+        def create_standby(made: Root) -> Deployment:
+            return Deployment(cleanup, made, backup, second.brokers, folder / "dr")
+
+        shutil.copytree(INFRA, folder / "infra", ignore=shutil.ignore_patterns(".*"))
+        self.plane = ControlPlane(self.prod, create_standby, folder / "infra/dr")
+        cleanup.callback(self.plane.shutdown)
+        self.runbook = Runbook(self.plane, folder)
+        schedule(self.prod.url + OPENING, seats=4000)
+        self.sale = Sale(self.prod.url + OPENING)
+        self.sale.go_on(50)
+        # As on RDS, the database's backup is older than the copy of the log.
+        backup = Postgres(cleanup, version, backup_of=self.prod.postgres)
+        self.sale.go_on(50)
+        self.copied = {seat for _, seat, _ in list(self.sale.sold)}
+        until(lambda: self.copied <= booked_seats(folder / "infra/dr/efs/log.usher"), "the follower")
+        self.sale.go_on(100)
+
+
+def booked_seats(copy: Path) -> set[str]:
+    return set(re.findall(r'"BookingConfirmed"[^}]*"seats":\["(\w+)"', copy.read_bytes().decode("latin-1")))
+
+
+def first_sale(opening: str) -> None:
+    """After `command` was killed, its successor answers 503 until Kafka has reassigned the partitions."""
+    until(lambda: Visitor(opening).join().status != 503, "a writer")
+    Visitor(opening).buy("S3999")
+
+
+def add_webhook_receiver(url: str) -> dict[str, str]:
+    """Returns the secret's value."""
+    receivers = {"receivers": json.dumps([{"name": "shop", "url": url, "secrets": [f"whsec_{'A' * 43}="]}])}
     secrets = boto3.client("secretsmanager")
     secrets.put_secret_value(SecretId="usher-prod/projector/webhooks", SecretString=json.dumps(receivers))
     # moto updates a replica only when it is asked to.
@@ -120,31 +149,73 @@ def test_tickets_sold_before_a_failover_scan_after_it(
         AddReplicaRegions=[{"Region": "eu-west-1"}],
         ForceOverwriteReplicaSecret=True,
     )
-    roles = prod.start_all()
+    return receivers
 
-    def create_standby(made: Root) -> Deployment:
-        return Deployment(cleanup, made, backup, stacks[1].brokers, tmp_path / "dr")
 
-    shutil.copytree(INFRA, tmp_path / "infra", ignore=shutil.ignore_patterns(".*"))
-    plane = ControlPlane(prod, create_standby, tmp_path / "infra/dr")
-    cleanup.callback(plane.shutdown)
-    schedule(prod.url + OPENING, seats=4000)
-    sale = Sale(prod.url + OPENING)
+def add_autoscaling() -> None:
+    """Registers prod's scaling targets in moto, which wants their services too."""
+    ecs, scaling = boto3.client("ecs"), boto3.client("application-autoscaling")
+    ecs.create_cluster(clusterName="usher-prod")
+    for role in ("command", "query"):
+        ecs.create_service(cluster="usher-prod", serviceName=role, desiredCount=2)
+        scaling.register_scalable_target(
+            ServiceNamespace="ecs",
+            ResourceId=f"service/usher-prod/{role}",
+            ScalableDimension="ecs:service:DesiredCount",
+            MinCapacity=2,
+            MaxCapacity=8,
+        )
+
+
+@pytest.mark.usefixtures("aws")
+def test_a_failover_from_a_running_primary_stops_it_and_loses_nothing(cleanup: ExitStack, tmp_path: Path) -> None:
+    add_autoscaling()
+    regions = Regions(cleanup, tmp_path)
+    plane, sale = regions.plane, regions.sale
+    plane.primary_roles = regions.roles
+    # The copy is behind when the failover begins, and the sale goes on.
+    plane.processes["follow"].kill()
     sale.go_on(50)
-    # As on RDS, the database's backup is older than the copy of the log.
-    backup = Postgres(cleanup, version, backup_of=prod.postgres)
-    sale.go_on(150)
+
+    began_at = time.monotonic()
+    assert regions.runbook.run(kill_after="primary UpdateService") == -9
+    regions.roles["command"].child.wait(WITHIN_S)
+    assert regions.runbook.run() == 0
+    assert plane.standby
+    opening = plane.standby.url + OPENING
+    first_sale(opening)
+    rto = time.monotonic() - began_at
+
+    assert all(visitor.exception() for visitor in sale.visitors)
+    lost = [seat for _, seat, code in sale.sold if scan(opening, code).status != 201]
+    print(f"\n{len(lost)} of {len(sale.sold)} tickets lost from a running primary: RTO {rto:.0f} s")
+    assert not lost
+    assert Visitor(opening).hold(sale.sold[-1][1])[1].status == 409, "the last sold seat stays sold"
+    assert [role.child.poll() for role in regions.roles.values()] == [0] * len(SERVING)
+    assert Visitor(regions.prod.url + OPENING).join().status == 502, "the old region sells nothing"
+    targets = boto3.client("application-autoscaling").describe_scalable_targets(ServiceNamespace="ecs")
+    assert not targets["ScalableTargets"], "autoscaling would restart it"
+    # test_provider.py shows that this parameter stops an apply.
+    assert boto3.client("ssm").get_parameter(Name="/usher-prod/superseded/by")["Parameter"]["Value"] == "usher-dr"
+
+
+@pytest.mark.usefixtures("aws")
+@pytest.mark.parametrize("interruptions", [[], INTERRUPTIONS], ids=["at once", "interrupted"])
+def test_tickets_sold_before_a_failover_scan_after_it(
+    cleanup: ExitStack, tmp_path: Path, interruptions: list[str]
+) -> None:
+    regions = Regions(cleanup, tmp_path)
+    prod, plane, sale, runbook = regions.prod, regions.plane, regions.sale, regions.runbook
     keys = [request("GET", f"{prod.url}/.well-known/{name}.json").json() for name in ("jwks", "usher-receipts")]
 
-    for role in roles:
+    for role in regions.roles.values():
         role.child.kill()
     plane.processes["follow"].kill()
     lost_at = time.monotonic()
-    stacks[0].call("kill-broker", "1")
+    regions.first.call("kill-broker", "1")
     prod.postgres.stop()
     assert all(visitor.exception() for visitor in sale.visitors)
 
-    runbook = Runbook(plane, tmp_path)
     if interruptions:
         assert runbook.run() == 1 and not plane.standby, "a primary that may be running needs --primary-is-lost"
     for call in interruptions:
@@ -152,24 +223,23 @@ def test_tickets_sold_before_a_failover_scan_after_it(
     assert runbook.run("--primary-is-lost") == 0
     assert plane.standby
     opening = plane.standby.url + OPENING
-    Visitor(opening).buy("S3999")
+    first_sale(opening)
     rto = time.monotonic() - lost_at
 
-    scans = [(sold_at, scan(opening, code).status) for sold_at, _, code in sale.sold]
-    lost = [sold_at for sold_at, status in scans if status != 201]
-    rpo = lost_at - min(lost, default=lost_at)
-    rate = len(scans) / (lost_at - scans[0][0])
-    print(f"\n{len(lost)} of {len(scans)} tickets lost at {rate:.0f} a second: RPO {rpo:.1f} s, RTO {rto:.0f} s")
-    assert rpo < RPO_S and len(lost) < len(scans) / 2
+    lost = {seat: sold_at for sold_at, seat, code in sale.sold if scan(opening, code).status != 201}
+    rpo = lost_at - min(lost.values(), default=lost_at)
+    rate = len(sale.sold) / (lost_at - sale.sold[0][0])
+    print(f"\n{len(lost)} of {len(sale.sold)} tickets lost at {rate:.0f} a second: RPO {rpo:.1f} s, RTO {rto:.0f} s")
+    assert regions.copied.isdisjoint(lost)
     assert Visitor(opening).hold(sale.sold[0][1])[1].status == 409, "a sold seat stays sold"
     for name, before in zip(("jwks", "usher-receipts"), keys, strict=True):
         assert request("GET", f"{plane.standby.url}/.well-known/{name}.json").json() == before
     standby_secrets = boto3.client("secretsmanager", region_name="eu-west-1")
     assert (
         json.loads(standby_secrets.get_secret_value(SecretId="usher-dr/projector/webhooks")["SecretString"])
-        == receivers
+        == regions.receivers
     )
-    records = boto3.client("route53").list_resource_record_sets(HostedZoneId=zone)["ResourceRecordSets"]
+    records = boto3.client("route53").list_resource_record_sets(HostedZoneId=regions.zone)["ResourceRecordSets"]
     targets = {it["Type"]: it["AliasTarget"]["DNSName"] for it in records if "AliasTarget" in it}
     assert targets == dict.fromkeys(("A", "AAAA"), plane.made.outputs["edge"]["host"])
 
