@@ -73,8 +73,12 @@ resource "aws_msk_cluster" "this" {
   }
 
   lifecycle {
-    # Storage grows by itself, and never shrinks.
-    ignore_changes = [broker_node_group_info[0].storage_info[0].ebs_storage_info[0].volume_size]
+    ignore_changes = [
+      # Storage grows by itself, and never shrinks.
+      broker_node_group_info[0].storage_info[0].ebs_storage_info[0].volume_size,
+      # The provider replaces a cluster, and deletes its log, to get to a lower version.
+      kafka_version,
+    ]
   }
 }
 
