@@ -7,7 +7,8 @@ use serde::Serialize;
 use usher_events::plan::{Plan, PlanError};
 use usher_text::text_file;
 
-use super::prices::{self, Hints, PriceLine, Reading};
+use super::misplaced;
+use super::prices::{self, Hints, Mapping, PriceLine, Reading};
 
 /// The most faults that are told: nobody mends more by hand.
 pub(super) const MOST_FAULTS: usize = 1_000;
@@ -23,6 +24,8 @@ pub struct Understood {
     seats: usize,
     /// The successfully parsed lines of the price table.
     pub(super) prices: Vec<PriceLine>,
+    /// Line numbers of the price table's titles, totals and footnotes.
+    pub(super) ignored_lines: Vec<usize>,
     /// Categories with seats that have no price.
     pub(super) unpriced: BTreeSet<String>,
     /// The first 1,000 errors; empty if the files are valid.
@@ -51,6 +54,41 @@ pub(super) enum Kind {
     Amount,
     Currency,
     Ambiguous,
+    Column,
+    Unit,
+}
+
+/// A request field that selects a column or unit.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = MappingField)]
+pub(super) enum Field {
+    NameColumn,
+    PriceColumns,
+    TypeColumn,
+    Unit,
+}
+
+impl Field {
+    pub(super) fn flag(self) -> &'static str {
+        match self {
+            Self::NameColumn => "--name-column",
+            Self::PriceColumns => "--price-column",
+            Self::TypeColumn => "--type-column",
+            Self::Unit => "--unit",
+        }
+    }
+}
+
+/// A possible column or unit. To choose it, repeat the request with `value` in `field`.
+#[derive(Debug, Serialize, utoipa::ToSchema)]
+#[schema(as = MappingCandidate)]
+pub(super) struct Candidate {
+    pub(super) field: Field,
+    /// A column's number from 1, or a unit.
+    pub(super) value: String,
+    /// The column's heading or first cell, or the unit's meaning.
+    pub(super) label: String,
 }
 
 /// A validation error and its location.
@@ -69,6 +107,9 @@ pub(super) struct Fault {
     /// Possible interpretations of an ambiguous amount.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) readings: Vec<Reading>,
+    /// The columns or units to choose from.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) candidates: Vec<Candidate>,
 }
 
 impl Fault {
@@ -80,7 +121,16 @@ impl Fault {
             line: None,
             problem: problem.into(),
             readings: Vec::new(),
+            candidates: Vec::new(),
         }
+    }
+
+    /// A fault that choosing one of the `candidates` resolves.
+    pub(super) fn asking(kind: Kind, problem: &str, candidates: Vec<Candidate>) -> Self {
+        let named: Vec<_> = candidates.iter().map(|one| format!("{} (`{}`)", one.value, one.label)).collect();
+        let named =
+            if named.is_empty() { String::new() } else { format!(". Candidates: {}", named.join(", ")) };
+        Self { candidates, ..Self::of_prices(kind, format!("{problem}{named}")) }
     }
 
     pub(super) fn at(self, line: usize) -> Self {
@@ -105,15 +155,20 @@ impl fmt::Display for Fault {
 impl Understood {
     /// Reads both files as they were saved.
     pub fn of(plan: Vec<u8>, table: Option<&[u8]>, hints: &Hints) -> Self {
+        Self::mapped(plan, table, hints, &Mapping::default())
+    }
+
+    /// The same, with the table's columns and unit chosen.
+    pub fn mapped(plan: Vec<u8>, table: Option<&[u8]>, hints: &Hints, mapping: &Mapping) -> Self {
         let mut plan = match read_plan(plan) {
             Ok(plan) => plan,
             Err(faults) => return Self { faults, ..Self::default() },
         };
-        let (prices, mut faults) = table.map(|table| prices::read(table, &plan, hints)).unwrap_or_default();
-        if table.is_some() && faults.is_empty() {
-            match prices::put_into(plan.clone(), &prices) {
+        let mut read = table.map(|table| prices::read(table, &plan, hints, mapping)).unwrap_or_default();
+        if table.is_some() && read.faults.is_empty() {
+            match prices::put_into(plan.clone(), &read) {
                 Ok(priced) => plan = priced,
-                Err(fault) => faults.push(fault),
+                Err(fault) => read.faults.push(fault),
             }
         }
         let unpriced = plan.seating.seats().filter(|seat| {
@@ -121,12 +176,26 @@ impl Understood {
                 && !plan.details.category_prices.contains_key(&seat.category)
         });
         let unpriced = unpriced.map(|seat| seat.category.clone()).collect();
-        Self { seats: plan.seating.seats().count(), plan: Some(plan), prices, unpriced, faults }
+        let prices::Read { lines: prices, ignored: ignored_lines, faults, .. } = read;
+        Self {
+            seats: plan.seating.seats().count(),
+            plan: Some(plan),
+            prices,
+            ignored_lines,
+            unpriced,
+            faults,
+        }
     }
 }
 
 fn read_plan(bytes: Vec<u8>) -> Result<Plan, Vec<Fault>> {
     let unread = |problem| vec![Fault { file: File::Plan, ..Fault::of_prices(Kind::Encoding, problem) }];
     let json = text_file::decode(bytes).map_err(unread)?;
-    Plan::read(&json).map_err(|faults| faults.into_iter().take(MOST_FAULTS).map(Fault::of_plan).collect())
+    let mut faults = misplaced::faults(&json);
+    match Plan::read(&json) {
+        Ok(plan) if faults.is_empty() => return Ok(plan),
+        Ok(_) => {}
+        Err(others) => faults.extend(others),
+    }
+    Err(faults.into_iter().take(MOST_FAULTS).map(Fault::of_plan).collect())
 }

@@ -4,6 +4,7 @@
 
 mod drawing;
 pub mod files;
+mod misplaced;
 pub mod prices;
 mod svg;
 mod text;
@@ -16,7 +17,7 @@ use clap::{Args, Subcommand};
 use usher_text::terminal::{fail, say};
 
 use self::files::{File, Understood};
-use self::prices::Hints;
+use self::prices::{Hints, Mapping};
 
 /// Validate and preview seating plans.
 #[derive(Debug, Args)]
@@ -44,11 +45,14 @@ enum Act {
 
 #[derive(Debug, Default, Args)]
 struct Pricing {
-    /// Price table (CSV). Each row has a category or a seat, and an amount in major units: 50 is 50 euros.
+    /// Price table (CSV). Each row has a category or a seat, and an amount in major units (50 is 50 euros) or one
+    /// for each ticket type.
     #[arg(long, value_name = "FILE")]
     prices: Option<PathBuf>,
     #[command(flatten)]
     hints: Hints,
+    #[command(flatten)]
+    mapping: Mapping,
     /// Write the plan with its prices to this file, ready to add to an opening.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
@@ -70,14 +74,21 @@ fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, S
         std::fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))
     };
     let table = pricing.prices.as_deref();
-    let Understood { plan, prices, unpriced, faults, .. } =
-        Understood::of(read(file)?, table.map(read).transpose()?.as_deref(), &pricing.hints);
+    let Understood { plan, prices, ignored_lines, unpriced, faults, .. } = Understood::mapped(
+        read(file)?,
+        table.map(read).transpose()?.as_deref(),
+        &pricing.hints,
+        &pricing.mapping,
+    );
     let Some(plan) = plan.filter(|_| faults.is_empty()) else {
         let named = table.filter(|_| faults.iter().all(|fault| fault.file == File::Prices)).unwrap_or(file);
         let mut told =
             format!("{}: {} wrong", named.display(), count(faults.len(), "thing is", "things are"));
         for fault in faults {
             let _ = write!(told, "\n  {}", text::plain(&fault.to_string()));
+            if let Some(first) = fault.candidates.first() {
+                let _ = write!(told, "\n  choose with, for example, {} {}", first.field.flag(), first.value);
+            }
         }
         return Err(told);
     };
@@ -91,10 +102,14 @@ fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, S
     if table.is_some() {
         let _ = writeln!(told, "\n{} from the table", count(prices.len(), "price", "prices"));
         for line in prices {
-            let _ = writeln!(told, "  {}: {}", text::plain(&line.of.to_string()), line.price);
+            let ticket_type = line.ticket_type.map(|name| format!(", {name}")).unwrap_or_default();
+            let _ = writeln!(told, "  {}: {}", text::plain(&format!("{}{ticket_type}", line.of)), line.price);
         }
         for category in unpriced {
             let _ = writeln!(told, "  category `{}`: no price", text::plain(&category));
+        }
+        for line in ignored_lines {
+            let _ = writeln!(told, "  line {line}: ignored as a title, total or footnote");
         }
     }
     Ok(told)
@@ -164,6 +179,39 @@ mod tests {
         let drawn = check(written(&plan).path(), Some(picture.path()), &Pricing::default()).unwrap();
         assert!(drawn.contains("8 seats"), "{drawn}");
         assert!(std::fs::read_to_string(picture.path()).unwrap().starts_with("<svg "));
+    }
+
+    #[test]
+    fn details_in_the_wrong_place_are_reported_instead_of_dropped() {
+        let mut plan = serde_json::to_value(hall()).unwrap();
+        plan["seating"]["details"] = plan["details"].clone();
+        plan["blocked"] = plan["details"]["blocked"].clone();
+        let paths = |plan: &serde_json::Value| {
+            let faults = Understood::of(plan.to_string().into_bytes(), None, &Hints::default()).faults;
+            Vec::from_iter(faults.into_iter().filter_map(|fault| fault.path))
+        };
+        assert_eq!(paths(&plan), ["seating.details", "blocked"]);
+        assert_eq!(paths(&plan["seating"]), ["details"]);
+    }
+
+    #[test]
+    fn flags_choose_the_columns_and_unit_that_the_errors_ask_for() {
+        let plan = written(&serde_json::to_string(&hall()).unwrap());
+        let table = written("구분,평일(천 원),주말(천 원)\nPrime,27,30.5\n합계,27,30.5");
+        let run = |flags: &str| {
+            let files =
+                ["plan", "check", plan.path().to_str().unwrap(), "--prices", table.path().to_str().unwrap()];
+            let matches = PlanCommand::augment_args(clap::Command::new("plan"))
+                .get_matches_from(files.into_iter().chain(flags.split_whitespace()));
+            let command: PlanCommand = clap::FromArgMatches::from_arg_matches(&matches).unwrap();
+            let Act::Check { file, pricing, .. } = command.act;
+            check(&file, None, &pricing)
+        };
+        assert!(run("").unwrap_err().ends_with("--price-column 2"));
+        assert!(run("--price-column 3").unwrap_err().ends_with("--unit thousands"));
+        let told = run("--price-column 3 --price-column 2 --unit thousands").unwrap();
+        assert!(told.contains("`Prime`, 주말: 30500 KRW\n  category `Prime`, 평일: 27000 KRW"), "{told}");
+        assert!(told.contains("line 3: ignored"), "{told}");
     }
 
     #[test]

@@ -2,7 +2,12 @@
 //! is refused: a wrong price is sold before anybody sees it.
 
 mod amount;
+mod columns;
+mod heading;
+mod merge;
+mod reader;
 mod table;
+mod unit;
 
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
@@ -16,8 +21,11 @@ use usher_text::text_file;
 
 pub use self::amount::Decimal;
 pub(super) use self::amount::Reading;
-use self::table::{Column, Row, Table};
-use super::files::{Fault, Kind, MOST_FAULTS};
+use self::heading::Role;
+pub(super) use self::merge::put_into;
+use self::reader::Reader;
+pub use self::unit::Unit;
+use super::files::{Fault, Kind};
 
 /// Hints for parsing an ambiguous price table.
 #[derive(Debug, Default, clap::Args)]
@@ -28,6 +36,24 @@ pub struct Hints {
     /// Decimal separator, for ambiguous amounts such as 27.000.
     #[arg(long, requires = "prices")]
     pub decimal: Option<Decimal>,
+}
+
+/// The columns and unit of a price table, where they are not evident. A column is given by its heading, or by its
+/// number from 1.
+#[derive(Debug, Default, clap::Args)]
+pub struct Mapping {
+    /// Column with the categories or seats: its heading, or its number from 1.
+    #[arg(long, value_name = "COLUMN", requires = "prices")]
+    pub name_column: Option<String>,
+    /// Column with the prices. Repeat it for ticket types; the first is the default.
+    #[arg(long = "price-column", value_name = "COLUMN", requires = "prices")]
+    pub price_columns: Vec<String>,
+    /// Column that names the ticket type, in a table with a row for each category and type.
+    #[arg(long, value_name = "COLUMN", requires = "prices")]
+    pub type_column: Option<String>,
+    /// Unit of the amounts. Required if the table mentions cents or thousands.
+    #[arg(long, requires = "prices")]
+    pub unit: Option<Unit>,
 }
 
 /// What a price applies to.
@@ -47,8 +73,8 @@ impl Priced {
         }
     }
 
-    fn may_stand_in(&self, column: Column) -> bool {
-        !matches!((self, column), (Self::Category(_), Column::Seat) | (Self::Seat(_), Column::Category))
+    fn may_stand_in(&self, column: Role) -> bool {
+        !matches!((self, column), (Self::Category(_), Role::Seat) | (Self::Seat(_), Role::Category))
     }
 }
 
@@ -61,7 +87,7 @@ impl fmt::Display for Priced {
     }
 }
 
-/// A parsed line of the price table.
+/// A parsed price. A line of the table has one for each ticket type.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 pub(super) struct PriceLine {
     /// Line number, from 1.
@@ -70,6 +96,9 @@ pub(super) struct PriceLine {
     text: String,
     #[serde(flatten)]
     pub(super) of: Priced,
+    /// Absent for a seat, and in a table without ticket types.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) ticket_type: Option<String>,
     pub(super) price: Money,
 }
 
@@ -98,7 +127,7 @@ impl Names {
     }
 
     /// Heading and spelling decide only where a name could be several things.
-    fn find(&self, name: &str, column: Column) -> Result<Priced, Fault> {
+    fn find(&self, name: &str, column: Role) -> Result<Priced, Fault> {
         let mut found: Vec<&Priced> = self.0.get(&folded(name)).into_iter().flatten().collect();
         if found.iter().any(|one| one.may_stand_in(column)) {
             found.retain(|one| one.may_stand_in(column));
@@ -118,94 +147,63 @@ impl Names {
     }
 }
 
-type Read = (Vec<PriceLine>, Vec<Fault>);
+/// The prices that are understood, and what is wrong with the others.
+#[derive(Default)]
+pub(super) struct Read {
+    pub(super) lines: Vec<PriceLine>,
+    /// The table's ticket types, the default first.
+    types: Vec<String>,
+    /// The lines of titles, totals and footnotes.
+    pub(super) ignored: Vec<usize>,
+    pub(super) faults: Vec<Fault>,
+}
 
-/// The lines that are understood, and what is wrong with the others.
-pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &Hints) -> Read {
-    let reader = Reader { names: Names::of(plan), hints, of_plan: currencies(plan).first().copied() };
+impl Read {
+    fn failed(fault: Fault) -> Self {
+        Self { faults: vec![fault], ..Self::default() }
+    }
+}
+
+pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &Hints, mapping: &Mapping) -> Read {
+    let reader =
+        Reader { names: Names::of(plan), hints, mapping, of_plan: currencies(plan).first().copied() };
     let unread = |problem| Fault::of_prices(Kind::Encoding, problem);
     match text_file::decode(bytes.to_vec()) {
         Ok(text) => reader.read(&text),
         // Excel's plain CSV has the encoding of its Windows. The plan's names show which that was.
         Err(text_file::NO_UTF_8) => {
-            let tried = [EUC_KR, WINDOWS_1252].map(|encoding| reader.read(&encoding.decode(bytes).0));
-            let best = tried.into_iter().min_by_key(|(lines, faults)| (lines.is_empty(), faults.len()));
-            let (lines, mut faults) = best.unwrap_or_default();
-            if faults.iter().any(|fault| fault.kind == Kind::Name) {
-                faults.push(unread(
+            // Korean headings that are read as Western text would lose their unit and give no error.
+            let encodings: &[_] = if is_korean(bytes) { &[EUC_KR] } else { &[WINDOWS_1252, EUC_KR] };
+            let tried = encodings.iter().map(|encoding| reader.read(&encoding.decode(bytes).0));
+            let mut read =
+                tried.min_by_key(|read| (read.lines.is_empty(), read.faults.len())).unwrap_or_default();
+            if read.faults.iter().any(|fault| fault.kind == Kind::Name) {
+                read.faults.push(unread(
                     "this is not UTF-8, and was tried as Korean (CP949) and Western (Windows-1252): if \
                      names look wrong, save it as \"CSV UTF-8\"",
                 ));
             }
-            (lines, faults)
+            read
         }
-        Err(problem) => (Vec::new(), vec![unread(problem)]),
+        Err(problem) => Read::failed(unread(problem)),
     }
 }
 
-struct Reader<'a> {
-    names: Names,
-    hints: &'a Hints,
-    /// The currency of the prices that the plan has already.
-    of_plan: Option<&'a str>,
+fn is_hangul(c: char) -> bool {
+    ('가'..='힣').contains(&c)
 }
 
-impl Reader<'_> {
-    fn read(&self, text: &str) -> Read {
-        let table = match Table::read(text, &self.names) {
-            Ok(table) => table,
-            Err(fault) => return (Vec::new(), vec![fault]),
-        };
-        let (mut lines, mut faults, mut seen) = (Vec::new(), Vec::new(), HashMap::new());
-        for row in &table.rows {
-            let line = self.line(&table, row).and_then(|line| match seen.insert(line.of.clone(), row.line) {
-                Some(before) => {
-                    Err(Fault::of_prices(Kind::Twice, format!("{} is in line {before} too", line.of)))
-                }
-                None => Ok(line),
-            });
-            match line {
-                Ok(line) => lines.push(line),
-                Err(_) if faults.len() == MOST_FAULTS => break,
-                Err(fault) => faults.push(fault.at(row.line)),
-            }
-        }
-        (lines, faults)
-    }
-
-    fn line(&self, table: &Table, row: &Row) -> Result<PriceLine, Fault> {
-        let entry = table.entry(row)?;
-        let of = self.names.find(entry.name, entry.column)?;
-        let (before, number, after) = amount::parts(entry.amount)?;
-        let said =
-            [before, after, entry.currency, &table.currency, self.hints.currency.as_deref().unwrap_or("")];
-        let currency = amount::currency(&said, self.of_plan)?;
-        let price = amount::read(number, &currency, self.hints.decimal)?;
-        Ok(PriceLine { line: row.line, text: table.text(row), of, price })
-    }
+/// An accented letter may decode as one Korean syllable, but hardly as a word.
+fn is_korean(bytes: &[u8]) -> bool {
+    let (text, _, has_errors) = EUC_KR.decode(bytes);
+    !has_errors && text.split(|c| !is_hangul(c)).any(|word| word == "원" || word.chars().count() > 1)
 }
 
 fn currencies(plan: &Plan) -> BTreeSet<&str> {
-    let prices = plan.details.category_prices.values().chain(plan.details.seat_prices.values());
+    let details = &plan.details;
+    let of_types = details.ticket_types.iter().flat_map(|one| one.category_prices.values());
+    let prices = details.category_prices.values().chain(details.seat_prices.values()).chain(of_types);
     prices.map(|price| price.currency.as_str()).collect()
-}
-
-/// The plan with these prices; those that the table does not name stay.
-pub(super) fn put_into(mut plan: Plan, lines: &[PriceLine]) -> Result<Plan, Fault> {
-    for PriceLine { of, price, .. } in lines {
-        match of.clone() {
-            Priced::Category(name) => plan.details.category_prices.insert(name, price.clone()),
-            Priced::Seat(seat) => plan.details.seat_prices.insert(seat, price.clone()),
-        };
-    }
-    if let [one, other, ..] = Vec::from_iter(currencies(&plan))[..] {
-        return Err(Fault::of_prices(
-            Kind::Currency,
-            format!("the hall would have prices in {one} and in {other}"),
-        ));
-    }
-    plan.check().map_err(|fault| Fault::of_prices(Kind::Plan, fault.to_string()))?;
-    Ok(plan)
 }
 
 #[cfg(test)]

@@ -13,7 +13,7 @@ use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE, Query};
 use usher_http::problem::Problem;
 use usher_import::files::Understood;
-use usher_import::prices::{Decimal, Hints};
+use usher_import::prices::{Decimal, Hints, Mapping, Unit};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -36,12 +36,19 @@ pub(super) fn routes(keys: Keys) -> OpenApiRouter {
 struct PlanCheckBody {
     /// The plan file, base64-encoded.
     plan: String,
-    /// The price table (CSV), base64-encoded. Amounts are in major units.
+    /// The price table (CSV), base64-encoded. Amounts are in major units, unless `unit` is set.
     prices: Option<String>,
     /// Currency of the price table, if neither the table nor the plan specifies one.
     #[schema(example = "EUR")]
     currency: Option<String>,
     decimal: Option<Decimal>,
+    /// Column with the categories or seats: its heading, or its number from 1.
+    name_column: Option<String>,
+    /// Columns with prices, by heading or number. Several are ticket types, and the first is the default.
+    price_columns: Option<Vec<String>>,
+    /// Column that names the ticket type, in a table with a row for each category and type.
+    type_column: Option<String>,
+    unit: Option<Unit>,
 }
 
 /// Validate a plan and its prices, returning the parsed result or all errors. Changes nothing.
@@ -58,14 +65,18 @@ async fn check_plan(
 ) -> Result<Response, Problem> {
     checks.keys.caller(request.headers())?.with(Right::Manage, None)?;
     let turn = checks.turn.lock_owned().await;
-    let PlanCheckBody { plan, prices, currency, decimal } = body_of::<_, LARGE>(request).await?;
+    let PlanCheckBody { plan, prices, currency, decimal, name_column, price_columns, type_column, unit } =
+        body_of::<_, LARGE>(request).await?;
+    let hints = Hints { currency, decimal };
+    let mapping =
+        Mapping { name_column, price_columns: price_columns.unwrap_or_default(), type_column, unit };
     let checking = tokio::task::spawn_blocking(move || {
         let _turn = turn;
         let bytes =
             |field, text| STANDARD.decode(text).map_err(|_| Problem::invalid(field, "expected base64"));
         let (plan, prices) =
             (bytes("plan", plan)?, prices.map(|prices| bytes("prices", prices)).transpose()?);
-        Ok(Json(Understood::of(plan, prices.as_deref(), &Hints { currency, decimal })).into_response())
+        Ok(Json(Understood::mapped(plan, prices.as_deref(), &hints, &mapping)).into_response())
     });
     checking.await.map_err(Problem::internal)?
 }

@@ -1,8 +1,9 @@
-//! An amount of money as people write it, in major units.
+//! An amount of money as people write it.
 
 use serde::{Deserialize, Serialize};
 use usher_events::plan::Money;
 
+use super::Unit;
 use crate::files::{Fault, Kind};
 
 /// What groups thousands wherever it stands.
@@ -36,7 +37,7 @@ fn no_amount(text: &str) -> Fault {
 pub(super) fn parts(cell: &str) -> Result<(&str, &str, &str), Fault> {
     let is_digit = |c: char| c.is_ascii_digit();
     let (first, last) = cell.find(is_digit).zip(cell.rfind(is_digit)).ok_or_else(|| no_amount(cell))?;
-    let (before, after) = (cell[..first].trim(), &cell[last + 1..]);
+    let (before, after) = (cell[..first].trim(), cell[last + 1..].trim_end_matches(['*', '※', '†']));
     // "50,-" is fifty and no cents.
     let after =
         [",-", ".-", ",–", ".–"].iter().find_map(|dash| after.strip_prefix(dash)).unwrap_or(after).trim();
@@ -44,17 +45,29 @@ pub(super) fn parts(cell: &str) -> Result<(&str, &str, &str), Fault> {
     if fits { Ok((before, &cell[first..=last], after)) } else { Err(no_amount(cell)) }
 }
 
+/// Whether a cell looks like an amount in any currency, unlike a date or a range.
+pub(super) fn is_amount(cell: &str) -> bool {
+    let is_of_number = |c: char| c.is_ascii_digit() || c == ',' || c == '.' || GAPS.contains(&c);
+    parts(cell).is_ok_and(|(_, number, _)| number.chars().all(is_of_number))
+}
+
+/// Whether a cell is empty or a dash.
+pub(super) fn is_blank(cell: &str) -> bool {
+    cell.chars().all(|c| "-‐–—―−－".contains(c))
+}
+
 /// The currencies that a sign or a code may mean.
 pub(super) fn codes(sign: &str) -> Vec<String> {
     let sign = sign.to_uppercase();
     let codes = match sign.as_str() {
-        "€" | "EURO" => "EUR",
+        "€" | "EURO" | "EUROS" | "유로" => "EUR",
         // Korean Windows draws the backslash as the won's sign, and saves that as one.
         "₩" | "￦" | "\\" | "원" | "WON" => "KRW",
-        "£" => "GBP",
-        "$" => "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP",
+        "£" | "POUNDS" => "GBP",
+        "$" | "DOLLAR" | "DOLLARS" | "달러" => "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP",
         "¥" | "￥" => "JPY CNY",
-        code if code.len() == 3 && code.bytes().all(|b| b.is_ascii_uppercase()) => code,
+        "YEN" | "円" | "엔" => "JPY",
+        code if Money::is_currency(code) => code,
         _ => "",
     };
     codes.split_whitespace().map(str::to_owned).collect()
@@ -76,8 +89,8 @@ pub(super) fn currency(said: &[&str], usual: Option<&str>) -> Result<String, Fau
 }
 
 /// What `number` is, unless that depends on a decimal mark that nobody has `said`.
-pub(super) fn read(number: &str, currency: &str, said: Option<Decimal>) -> Result<Money, Fault> {
-    let digits = Money::digits(currency);
+pub(super) fn read(number: &str, currency: &str, said: Option<Decimal>, unit: Unit) -> Result<Money, Fault> {
+    let digits = unit.decimals(Money::digits(currency));
     let doubtful = doubtful_mark(number);
     // Where there are no cents, everybody writes 27,000.
     let said = said.or((digits == 0 && doubtful == Some(',')).then_some(Decimal::Point));

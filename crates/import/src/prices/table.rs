@@ -1,8 +1,9 @@
-//! Where names and amounts stand in a table: its separator, its heading, its rows.
+//! Splits a table into its heading, its rows of prices, and the titles, totals and footnotes around them.
 
 use usher_events::plan::MAX_SEATS;
 
-use super::{Names, amount, folded};
+use super::heading::{self, Role};
+use super::{Names, amount};
 use crate::files::{Fault, Kind};
 
 const SEPARATORS: [u8; 4] = *b"|,;\t";
@@ -10,55 +11,10 @@ const SEPARATORS: [u8; 4] = *b"|,;\t";
 const SAMPLE: usize = 50;
 /// One for each seat, and as many for categories.
 const MOST_ROWS: usize = 2 * MAX_SEATS;
-/// Words above a table that say that its amounts are not what they seem.
-const OTHER_UNITS: &str = "cent cents ct minor pence thousands tsd 천원 만원";
-
-/// What a column holds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Column {
-    Category,
-    Seat,
-    /// Either of them.
-    Name,
-    Amount,
-    Currency,
-    Other,
-}
-
-const HEADINGS: [(Column, &str); 5] = [
-    (Column::Category, "category categories kategorie preiskategorie preisgruppe 등급 좌석등급 구분"),
-    (Column::Seat, "seat seatguid seatid platz sitz sitzplatz 좌석 좌석번호"),
-    (Column::Name, "name categoryorseat categoryseat 이름"),
-    (Column::Amount, "amount price preis betrag 가격 금액 요금"),
-    (Column::Currency, "currency währung 통화"),
-];
-
-fn words(cell: &str) -> Vec<String> {
-    let cell = folded(cell);
-    let words = cell.split(|c: char| " ()[]_/:".contains(c)).filter(|word| !word.is_empty());
-    words.map(str::to_owned).collect()
-}
-
-fn is_among(word: &str, known: &str) -> bool {
-    known.split(' ').any(|known| known == word)
-}
-
-/// What a heading says that its column holds, with the currency of `Price (EUR)`.
-fn heading(cell: &str) -> (Column, Option<String>) {
-    let named =
-        |word: &str| HEADINGS.iter().find(|(_, known)| is_among(word, known)).map(|(column, _)| *column);
-    let words = words(cell);
-    match &words[..] {
-        [first, .., last] if named(first) == Some(Column::Amount) => {
-            // `Price old` and `Price (net)` name none.
-            let sign = last.to_uppercase();
-            let is_meant = cell.contains(&sign) || cell.contains('(') || sign == "EURO";
-            let is_meant = is_meant && !is_among(&sign, "NET VAT TAX UST");
-            (Column::Amount, (is_meant && !amount::codes(&sign).is_empty()).then_some(sign))
-        }
-        _ => (named(&words.concat()).unwrap_or(Column::Other), None),
-    }
-}
+const MOST_COLUMNS: usize = 100;
+const TOTALS: &str = "total totals subtotal grandtotal sum summe gesamt 합계 총계 소계 계 총합 총액";
+const WORD_BREAKS: [char; 6] = [' ', ',', ';', '\t', '|', ':'];
+const FOOTNOTE_MARKS: [char; 5] = ['※', '*', '#', '†', '('];
 
 /// A row that is not empty.
 pub(super) struct Row {
@@ -67,8 +23,79 @@ pub(super) struct Row {
 }
 
 impl Row {
+    pub(super) fn cell(&self, at: usize) -> &str {
+        self.cells.get(at).unwrap_or("")
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.cells.len()
+    }
+
     fn filled(&self) -> impl Iterator<Item = &str> {
         self.cells.iter().filter(|cell| !cell.is_empty())
+    }
+
+    /// Without the empty cells at its end.
+    fn width(&self) -> usize {
+        self.len() - self.cells.iter().rev().take_while(|cell| cell.is_empty()).count()
+    }
+
+    pub(super) fn is_named(&self, names: &Names) -> bool {
+        self.filled().any(|cell| names.has(cell))
+    }
+
+    fn has_amount(&self) -> bool {
+        self.filled().count() > 1 && self.filled().any(amount::is_amount)
+    }
+
+    fn is_price(&self, names: &Names) -> bool {
+        self.has_amount() && self.is_named(names)
+    }
+
+    /// Categories may be called `Standard` or `Category 1`, so one familiar word is not enough.
+    fn is_surely_heading(&self, names: &Names) -> bool {
+        let is_term = |cell: &str| heading::exact(cell).is_some() && !names.has(cell);
+        let types = || self.filled().filter(|cell| heading::role(cell) == Role::TypePrice).count();
+        self.width() > 1
+            && self.filled().count() + usize::from(self.cell(0).is_empty()) > 1
+            && !self.is_price(names)
+            && (self.filled().any(is_term) || (!self.has_amount() && types() > 1))
+    }
+
+    fn may_be_heading(&self, names: &Names) -> bool {
+        let is_known = |cell| matches!(heading::role(cell), Role::Category | Role::Price | Role::TypePrice);
+        self.is_surely_heading(names)
+            || (self.filled().count() > 1
+                && !self.has_amount()
+                && !self.is_named(names)
+                && self.filled().any(is_known))
+    }
+
+    fn is_total(&self, names: &Names) -> bool {
+        let mut labels = self.filled().filter(|cell| !amount::is_amount(cell)).peekable();
+        let is_total = |label: &&str| {
+            let words = heading::words(label);
+            [words.concat()].iter().chain(words.first()).any(|word| heading::is_among(word, TOTALS))
+        };
+        labels.peek().is_some_and(is_total) && !labels.any(|label| names.has(label))
+    }
+
+    /// A price with a misspelt name or another separator is no footnote.
+    fn is_footnote(&self, names: &Names) -> bool {
+        let first = self.filled().next().unwrap_or("");
+        let is_marked = first.starts_with(FOOTNOTE_MARKS);
+        if self.is_price(names) || (self.is_named(names) && (names.has(first) || !is_marked)) {
+            return false;
+        }
+        if is_marked {
+            return !names.has(first.trim_matches(FOOTNOTE_MARKS).trim_end_matches(')'));
+        }
+        let has_digit = |cell: &str| cell.contains(|c: char| c.is_ascii_digit());
+        let last_word = first.rsplit(WORD_BREAKS).next().unwrap_or("");
+        let mut breaks = first.match_indices(WORD_BREAKS).take(SAMPLE);
+        let is_unsplit = (has_digit(last_word) || !amount::codes(last_word).is_empty())
+            && breaks.any(|(at, _)| names.has(&first[..at]));
+        !is_unsplit && !amount::is_amount(first) && !self.filled().skip(1).any(has_digit)
     }
 }
 
@@ -79,30 +106,26 @@ fn rows(text: &str, separator: u8) -> impl Iterator<Item = Row> {
     let rows = reader.from_reader(text.as_bytes()).into_records().flatten().map(|cells| {
         // A record begins with the empty lines before it.
         let (line, byte) = cells.position().map_or((1, 0), |at| (at.line() as usize, at.byte() as usize));
-        let empty = text.bytes().skip(byte).take_while(|b| *b == b'\n').count();
+        let empty = text.as_bytes().iter().skip(byte).take_while(|b| **b == b'\n').count();
         Row { line: line + empty, cells }
     });
     rows.filter(|row| row.filled().next().is_some())
 }
 
-/// The cells of a row that matter.
-pub(super) struct Entry<'a> {
-    pub(super) name: &'a str,
-    /// Where the name stands.
-    pub(super) column: Column,
-    pub(super) amount: &'a str,
-    /// May be empty.
-    pub(super) currency: &'a str,
+/// A title, total or footnote. It has no price, but may name the currency or unit.
+pub(super) struct Note {
+    pub(super) line: usize,
+    pub(super) text: String,
+    /// Whether it is an upper level of the heading.
+    pub(super) is_heading: bool,
 }
 
 pub(super) struct Table {
-    separator: u8,
-    /// Empty without a heading that is known.
-    columns: Vec<Column>,
-    /// What the heading names; may be empty.
-    pub(super) currency: String,
-    /// Those below titles and heading.
+    pub(super) separator: u8,
+    pub(super) width: usize,
+    pub(super) head: Option<Row>,
     pub(super) rows: Vec<Row>,
+    pub(super) notes: Vec<Note>,
 }
 
 fn fault(problem: impl Into<String>) -> Fault {
@@ -112,98 +135,73 @@ fn fault(problem: impl Into<String>) -> Fault {
 impl Table {
     pub(super) fn read(text: &str, names: &Names) -> Result<Self, Fault> {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
-        let is_named = |row: &Row| row.filled().any(|cell| names.has(cell));
         let fit = |separator: &u8| {
-            let split = || rows(&text, *separator).take(SAMPLE).filter(|row| row.cells.len() > 1);
-            (split().filter(is_named).count(), split().count())
+            let split = || rows(&text, *separator).take(SAMPLE).filter(|row| row.len() > 1);
+            (split().filter(|row| row.is_named(names)).count(), split().count())
         };
         let separator = SEPARATORS.into_iter().max_by_key(fit).unwrap_or(b',');
         let mut above: Vec<Row> = rows(&text, separator).take(MOST_ROWS + 1).collect();
-        if above.len() > MOST_ROWS {
-            return Err(fault(format!("the table has more than {MOST_ROWS} rows")));
+        let width = above.iter().map(Row::width).max().unwrap_or(0);
+        if above.len() > MOST_ROWS || width > MOST_COLUMNS {
+            return Err(fault(format!("the table has more than {MOST_ROWS} rows or {MOST_COLUMNS} columns")));
         }
-        // A misspelt first price is no title: it has an amount, or stands below the heading.
-        let has_amount = |row: &Row| row.filled().skip(1).any(|cell| amount::parts(cell).is_ok());
-        let is_heading = |row: &Row| {
-            row.filled().count() > 1 && row.filled().any(|cell| heading(cell).0 == Column::Amount)
-        };
-        let is_price = |row: &Row| is_named(row) && !is_heading(row);
-        let head = above.iter().take_while(|row| !is_price(row)).position(is_heading);
-        let first =
-            head.map(|at| at + 1).or_else(|| above.iter().position(|row| is_named(row) || has_amount(row)));
-        let rows = above.split_off(first.unwrap_or(above.len()));
-        if rows.is_empty() {
+        let (first, has_head) = start(&above, names);
+        let below = above.split_off(first);
+        let head = above.pop_if(|_| has_head);
+        let mut table = Self { separator, width, head, rows: Vec::new(), notes: Vec::new() };
+        for row in &above {
+            table.note(row, row.may_be_heading(names));
+        }
+        for row in below {
+            table.add(row, names)?;
+        }
+        if table.rows.is_empty() {
             return Err(fault(
                 "there is no price: expected rows of a category or seat and an amount, like `Prime;50`",
             ));
         }
-        for row in &above {
-            if let Some(unit) = row.filled().flat_map(words).find(|word| is_among(word, OTHER_UNITS)) {
-                return Err(fault(format!(
-                    "amounts in `{unit}` are not supported: write 50 for 50 euros or won"
-                ))
-                .at(row.line));
-            }
-        }
-        let mut table = Self { separator, columns: Vec::new(), currency: String::new(), rows };
-        if let Some(head) = head.and(above.last()) {
-            table.heed(head)?;
+        let is_named = |row: &&Row| row.is_named(names);
+        if let Some(head) = table.head.as_ref().filter(is_named)
+            && !table.rows.iter().any(|row| is_named(&row))
+        {
+            return Err(fault("the categories are columns: transpose the table, so that each has a row")
+                .at(head.line));
         }
         Ok(table)
     }
 
-    fn heed(&mut self, head: &Row) -> Result<(), Fault> {
-        let columns: Vec<Column> = head.cells.iter().map(|cell| heading(cell).0).collect();
-        if columns.iter().filter(|column| **column == Column::Amount).count() > 1 {
-            return Err(fault("there are several columns of amounts: keep only one").at(head.line));
+    fn add(&mut self, row: Row, names: &Names) -> Result<(), Fault> {
+        if self.head.as_ref().is_some_and(|head| head.cells == row.cells) {
+            return Ok(());
         }
-        self.currency = head.filled().find_map(|cell| heading(cell).1).unwrap_or_default();
-        if columns.iter().any(|column| matches!(column, Column::Category | Column::Seat | Column::Name)) {
-            self.columns = columns;
+        if !names.has(row.cell(0)) && !row.has_amount() && row.is_surely_heading(names) {
+            return Err(fault("another table with other headings starts here: keep only one").at(row.line));
+        }
+        if row.is_total(names) || row.is_footnote(names) {
+            self.note(&row, false);
+        } else {
+            self.rows.push(row);
         }
         Ok(())
+    }
+
+    fn note(&mut self, row: &Row, is_heading: bool) {
+        let text = Vec::from_iter(row.filled()).join(&char::from(self.separator).to_string());
+        self.notes.push(Note { line: row.line, text, is_heading });
     }
 
     pub(super) fn text(&self, row: &Row) -> String {
         Vec::from_iter(&row.cells).join(&char::from(self.separator).to_string())
     }
+}
 
-    pub(super) fn entry<'a>(&self, row: &'a Row) -> Result<Entry<'a>, Fault> {
-        let unclear = || {
-            let expected = "expected a category or seat and one amount; one with a comma needs quotes, \
-                and other columns need headings";
-            fault(format!("`{}`: {expected}", self.text(row)))
-        };
-        if self.columns.is_empty() {
-            let column = Column::Name;
-            return match Vec::from_iter(row.filled())[..] {
-                [name, amount] => Ok(Entry { name, column, amount, currency: "" }),
-                [name, amount, currency] if !amount::codes(currency).is_empty() => {
-                    Ok(Entry { name, column, amount, currency })
-                }
-                _ => Err(unclear()),
-            };
-        }
-        let place = |wanted| self.columns.iter().position(|column| *column == wanted);
-        let cell = |wanted| place(wanted).and_then(|at| row.cells.get(at)).unwrap_or("");
-        // `Prime,19,50` must not cost 19, whatever the column after the amount's is for.
-        let next = place(Column::Amount).and_then(|at| row.cells.get(at + 1)).unwrap_or("");
-        let may_go_on = self.separator == b',' && !cell(Column::Amount).contains(['.', ',']);
-        if may_go_on && next.starts_with(|c: char| c.is_ascii_digit()) {
-            let amount = cell(Column::Amount);
-            return Err(fault(format!(
-                "`{amount},{next}` can be one amount or two cells: separate cells by semicolons"
-            )));
-        }
-        let column =
-            [Column::Seat, Column::Category, Column::Name].into_iter().find(|one| !cell(*one).is_empty());
-        let is_wider = row.cells.iter().skip(self.columns.len()).any(|cell| !cell.is_empty());
-        let column = column.filter(|_| !is_wider).ok_or_else(unclear)?;
-        Ok(Entry {
-            name: cell(column),
-            column,
-            amount: cell(Column::Amount),
-            currency: cell(Column::Currency),
-        })
-    }
+/// Where the prices start, and whether the row before them is their heading.
+fn start(rows: &[Row], names: &Names) -> (usize, bool) {
+    let above = rows.iter().take(SAMPLE).take_while(|row| !row.is_price(names)).count();
+    let last = |is: fn(&Row, &Names) -> bool| rows[..above].iter().rposition(|row| is(row, names));
+    // A misspelt first price is no title: it has an amount, or stands below the heading.
+    let first = rows.iter().position(|row| row.is_named(names) || row.has_amount()).unwrap_or(rows.len());
+    let unknown = first.checked_sub(1).filter(|at| rows[*at].filled().count() > 1);
+    let head = last(Row::is_surely_heading).or_else(|| last(Row::may_be_heading).max(unknown));
+    head.map_or((first, false), |at| (at + 1, true))
 }

@@ -1,23 +1,69 @@
+use std::collections::BTreeMap;
+
 use serde_json::json;
 
 use super::*;
 use crate::files::Understood;
 
-/// The prices that the plan has afterwards, or the faults.
-fn told(table: impl AsRef<[u8]>, currency: &str, decimal: Option<Decimal>) -> String {
-    let categories = ["Prime", "R석", "Bühne", "B"].map(|name| json!({"name": name}));
-    let seats = ["A1", "B"].map(|seat| json!({"seat_guid": seat, "category": "Prime"}));
-    let plan = json!({"name": "Hall", "categories": categories, "zones": [{"rows": [{"seats": seats}]}]});
-    let hints = Hints { currency: Some(currency.to_owned()), decimal };
-    let understood = Understood::of(plan.to_string().into_bytes(), Some(table.as_ref()), &hints);
+fn plan(details: serde_json::Value) -> Vec<u8> {
+    let categories = ["Prime", "R석", "Bühne", "B", "Standard"].map(|name| json!({"name": name}));
+    let seats = ["A1", "B", "1", "28"].map(|seat| json!({"seat_guid": seat, "category": "Prime"}));
+    let seating = json!({"name": "Hall", "categories": categories, "zones": [{"rows": [{"seats": seats}]}]});
+    json!({"seating": seating, "details": details}).to_string().into_bytes()
+}
+
+/// The prices and ticket types that the plan has afterwards, or the faults.
+fn summary(understood: Understood) -> String {
+    if !understood.faults.is_empty() {
+        return Vec::from_iter(understood.faults.iter().map(Fault::to_string)).join("; ");
+    }
     let details = understood.plan.unwrap().details;
-    let categories = details.category_prices.iter().map(|(name, price)| format!("{name} {price}"));
+    let listed = |prices: &BTreeMap<String, Money>| {
+        Vec::from_iter(prices.iter().map(|(name, price)| format!("{name} {price}")))
+    };
     let seats = details.seat_prices.iter().map(|(seat, price)| format!("seat {seat} {price}"));
-    categories
-        .chain(seats)
-        .chain(understood.faults.iter().map(Fault::to_string))
-        .collect::<Vec<_>>()
-        .join("; ")
+    let types = details
+        .ticket_types
+        .iter()
+        .map(|one| format!("{} [{}]", one.name, listed(&one.category_prices).join(", ")));
+    Vec::from_iter(listed(&details.category_prices).into_iter().chain(seats).chain(types)).join("; ")
+}
+
+fn told(table: impl AsRef<[u8]>, currency: &str, decimal: Option<Decimal>) -> String {
+    let hints = Hints { currency: Some(currency.to_owned()), decimal };
+    let understood = Understood::of(plan(json!({})), Some(table.as_ref()), &hints);
+    let has_prices = !understood.plan.as_ref().unwrap().details.prices().is_empty();
+    assert_eq!(has_prices, understood.faults.is_empty(), "a table counts whole or not at all");
+    summary(understood)
+}
+
+fn mapped(table: &str, currency: &str, mapping: &Mapping) -> String {
+    let hints = Hints { currency: Some(currency.to_owned()), decimal: None };
+    summary(Understood::mapped(plan(json!({})), Some(table.as_bytes()), &hints, mapping))
+}
+
+/// A table with `|` between its cells, as spreadsheets save it: with each separator, line ending and encoding.
+fn variants(table: &str) -> Vec<Vec<u8>> {
+    let mut variants = Vec::new();
+    for (separator, ending) in [(b',', "\r\n"), (b';', "\n"), (b'\t', "\r")] {
+        let mut writer =
+            csv::WriterBuilder::new().delimiter(separator).flexible(true).from_writer(Vec::new());
+        table.lines().for_each(|line| writer.write_record(line.split('|')).unwrap());
+        let text = String::from_utf8(writer.into_inner().unwrap()).unwrap().replace('\n', ending);
+        variants.push(format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect());
+        let legacy = [WINDOWS_1252, EUC_KR].map(|encoding| encoding.encode(&text));
+        let fitting = legacy.into_iter().find(|(_, _, is_lossy)| !is_lossy);
+        variants.extend(fitting.map(|(bytes, ..)| bytes.into_owned()));
+        variants.push(text.into_bytes());
+    }
+    variants
+}
+
+fn assert_variants(table: &str, currency: &str, is_right: impl Fn(&str) -> bool) {
+    for variant in variants(table) {
+        let told = told(&variant, currency, None);
+        assert!(is_right(&told), "{}\n=> {told}", String::from_utf8_lossy(&variant));
+    }
 }
 
 #[test]
@@ -66,4 +112,153 @@ fn a_table_with_a_fault_gives_no_price_and_names_line_and_cause() {
     }
     assert!(told("Prime;5", "", None).starts_with("line 1: the currency is not known"));
     assert_eq!(told("Prime;5 €\nA1;5원", "", None), "the hall would have prices in EUR and in KRW");
+}
+
+#[test]
+fn ticket_types_are_read_from_columns_or_rows_with_the_first_as_the_default() {
+    let expected = "Prime 15.00 EUR; Standard 12.00 EUR; seat A1 20.00 EUR; Adult []; \
+        Youth [Prime 11.00 EUR, Standard 9.00 EUR]; Senior [Standard 8.00 EUR]";
+    for table in [
+        "Category|Adult|Youth|Senior|Child\nPrime|15|11|-|\nStandard|12|9|8|\nA1|20|||",
+        "|Adult price (EUR)|Price (Youth)|Senior €|Seats\nPrime|15|11||40\nStandard|12|9|8|90\nA1|20|20||1",
+        "Category|Price||\n|Adult|Youth|Senior\nPrime|15|11|–\nStandard|12|9|8\nA1|20||",
+        "Category|Ticket type|Price\nPrime|Adult|15\n|Youth|11\n|Senior|-\nStandard|Senior|8\nStandard|adult|12\n\
+         Standard|Youth|9\nA1||20",
+    ] {
+        assert_variants(table, "EUR", |told| told == expected);
+    }
+    let expected = "R석 15000 KRW; 성인 []; 청소년 (만 18세 이하) [R석 12000 KRW]; 경로 [R석 7000 KRW]; 우대 [R석 0 KRW]";
+    for table in [
+        "관람료 안내\n(단위: 원)\n구분|성인|청소년(만 18세 이하)|경로 요금|우대가\nR석|15,000|12,000|7,000|0",
+        "좌석등급|구분|요금(원)\nR석|성인|15000\nR석|청소년 (만 18세 이하)|12000\nR석|경로|7000\nR석|우대|0",
+    ] {
+        assert_variants(table, "", |told| told == expected);
+    }
+    let expected = "Bühne 9.90 EUR; Erwachsene []; Ermäßigt [Bühne 5.00 EUR]";
+    assert_variants("Kategorie|Erwachsene|Ermäßigt\nBühne|9,90 €|5,- €", "", |told| told == expected);
+}
+
+#[test]
+fn a_table_replaces_the_plans_ticket_types_but_keeps_what_it_does_not_name() {
+    let euros = json!({"amount": 100, "currency": "EUR"});
+    let both = json!({"Prime": euros, "B": euros});
+    let details = json!({"category_prices": both, "ticket_types": [
+        {"name": "Adult"}, {"name": "Youth", "titles": {"ko": "청소년"}, "category_prices": both},
+    ]});
+    let read = |table: &str| Understood::of(plan(details.clone()), Some(table.as_bytes()), &Hints::default());
+    let typed = "category;adult;youth;child\nPrime;5;-;2";
+    assert_eq!(read(typed).plan.unwrap().details.ticket_types[1].titles["ko"], "청소년");
+    let standard = "B 1.00 EUR; Prime 5.00 EUR; Adult []";
+    assert_eq!(summary(read(typed)), format!("{standard}; Youth [B 1.00 EUR]; child [Prime 2.00 EUR]"));
+    assert_eq!(summary(read("Prime;5")), format!("{standard}; Youth [B 1.00 EUR, Prime 1.00 EUR]"));
+    assert!(summary(read("category;Youth\nPrime;5")).starts_with("the table starts with `Youth`"));
+}
+
+#[test]
+fn only_iso_4217_codes_and_known_signs_are_currencies() {
+    let read = |heading: &str, currency| told(format!("Category,{heading}\nPrime,2700"), currency, None);
+    assert_eq!(read("Price (Yen)", ""), "Prime 2700 JPY");
+    assert_eq!(read("price_chf", ""), "Prime 2700.00 CHF");
+    for heading in ["Price (incl. GST)", "Price (all fees)", "Price (XAU)"] {
+        assert!(read(heading, "").contains("the currency is not known"), "{heading}");
+        assert_eq!(read(heading, "AUD"), "Prime 2700.00 AUD");
+    }
+    assert!(read("Price", "GST").contains("`GST` is not a currency"));
+    assert!(told("Prime;5\nAll prices in USD", "EUR", None).contains("are not the same currency"));
+}
+
+#[test]
+fn totals_footnotes_and_columns_without_prices_are_ignored() {
+    for table in [
+        "Price category|Price\nPrime|27000",
+        "등급|가격|좌석수\nPrime|27,000|28\n합계|27,000|28",
+        "No|좌석등급|판매가\n1|Prime|27000",
+        "구분|요금(원)\nPrime|27000*\n※ VAT 포함, 수수료 1,000원 별도|\n2천원 할인은 현장에서만|",
+        "No|Category|Price\n#1|Prime|27000",
+        "Ticket type|Description|Price\nPrime|near|27000",
+        "Prices|Hall 1\nCategory|Type|Price per seat (incl. fee)|Fee\nPrime|Recliner|27000|500\nTotal||27000|\n\
+         Prime seats are in row K|",
+        "Gruppe|Wochenende\nPrime|27000",
+    ] {
+        assert_variants(table, "KRW", |told| told == "Prime 27000 KRW");
+    }
+}
+
+#[test]
+fn a_unit_that_the_table_mentions_is_applied_only_when_it_is_confirmed() {
+    let (thousands, won) = (Unit::Thousands, "Prime 27000 KRW");
+    for (table, unit, expected) in [
+        ("구분|요금(천 원)\nPrime|27", thousands, won),
+        ("(단위: 천원, VAT 포함)|\n구분|요금\nPrime|27", thousands, won),
+        ("(단위: 1000원)|\n구분|요금\nPrime|27", thousands, won),
+        ("구분|요금\nPrime|27\n※ 단위: 1,000원|", thousands, won),
+        ("구분|요금|단위\nPrime|27|천원", thousands, won),
+        ("Category|Price ('000 KRW)\nPrime|27", thousands, won),
+        ("Category|Price (thousand won)\nPrime|27", thousands, won),
+        ("등급|가격(만원)\nPrime|2.7", Unit::TenThousands, won),
+        ("category|priceCents\nPrime|5000", Unit::Minor, "Prime 50.00 EUR"),
+    ] {
+        let currency = &expected[expected.len() - 3..];
+        let asked = format!("confirm the unit. Candidates: {} (", unit.described().0);
+        assert_variants(table, currency, |told| told.contains(&asked));
+        assert_eq!(mapped(table, currency, &Mapping { unit: Some(unit), ..Mapping::default() }), expected);
+    }
+    let minor = Mapping { unit: Some(Unit::Minor), ..Mapping::default() };
+    assert!(mapped("Prime;19.5", "EUR", &minor).contains("is not an amount"));
+    assert!(mapped("등급;성인(만원);청소년(천원)\nR석;2;9", "KRW", &minor).contains("different units"));
+}
+
+#[test]
+fn uncertain_columns_are_named_and_can_be_chosen() {
+    for (one, other) in [
+        ("Price", "Sale price"),
+        ("Amount", "Online"),
+        ("정가", "할인가"),
+        ("2026", "2027"),
+        ("Adult (weekday)", "Adult (weekend)"),
+        ("Adult", "Youth discount"),
+    ] {
+        let table = format!("Category|Seats|{one}|{other}\nPrime|40|5|4");
+        assert_variants(&table, "EUR", |told| told.ends_with(&format!("3 (`{one}`), 4 (`{other}`)")));
+        for column in [other, "4"] {
+            let mapping = Mapping { price_columns: vec![column.to_owned()], ..Mapping::default() };
+            assert_eq!(mapped(&table, "EUR", &mapping), "Prime 4.00 EUR");
+        }
+    }
+    let table = "Old|New|For|Price|Club\nB|Prime|Guest|5|3\nB|Prime|Crew|4|2";
+    let mut mapping = Mapping::default();
+    assert!(mapped(table, "EUR", &mapping).ends_with("1 (`Old`), 2 (`New`)"));
+    (mapping.name_column, mapping.type_column) = (Some("new".to_owned()), Some("3".to_owned()));
+    mapping.price_columns = vec!["Cost".to_owned()];
+    assert!(mapped(table, "EUR", &mapping).starts_with("line 1: there is no column `Cost`"));
+    mapping.price_columns = vec!["Club".to_owned()];
+    assert_eq!(mapped(table, "EUR", &mapping), "Prime 3.00 EUR; Guest []; Crew [Prime 2.00 EUR]");
+}
+
+#[test]
+fn rows_that_cannot_be_read_are_never_skipped() {
+    for (table, start) in [
+        ("category;adult;youth\nPrime;-;4", "line 2: category `Prime` needs a price for `adult`"),
+        (
+            "category;type;price\nB;adult;5\nPrime;youth;4",
+            "line 3: category `Prime` needs a price for `adult`",
+        ),
+        ("category;adult;youth\nPrime;5;free", "line 2: `free` is not an amount"),
+        ("category;adult;youth\nA1;5;4", "line 2: seat `A1` has one price"),
+        ("category,adult,youth\nPrime,22,000", "line 2: `22,000` can be one amount or two"),
+        ("category,price,seats\nPrime,19,50,", "line 2: `19,50` can be one amount or two"),
+        ("category,price\nPrime,22,000", "line 2: `Prime,22,000`: expected one amount"),
+        ("category;seats\nPrime;40", "line 1: no column has prices"),
+        ("category;price\nStandard;ask\nPrime;5", "line 2: `ask` is not an amount"),
+        ("category;seat;price\nPrime;Z9;5", "line 2: the plan has no category and no seat `Z9`"),
+        ("Prime;5\nA1;6\nStandard 7", "line 3: the plan has no category and no seat `Standard 7`"),
+        ("Prime;5\n*Standard;7", "line 2: the plan has no category and no seat `*Standard`"),
+        ("Prime;5\n;7", "line 2: `;7`: expected a category or seat"),
+        ("category;adult;youth\nB;5;4\ncategory;youth;adult\nPrime;4;5", "line 3: another table"),
+        ("구분;Prime;R석\n성인;5;4", "line 1: the categories are columns"),
+        (&format!("Prime{}5", ";".repeat(100)), "the table has more than"),
+    ] {
+        let told = told(table, "EUR", None);
+        assert!(told.starts_with(start), "{table}: {told}");
+    }
 }

@@ -1,0 +1,164 @@
+//! What a column's heading says about its cells, in English, German and Korean.
+
+use super::{amount, folded};
+
+/// What a column holds, by its heading.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    Category,
+    Seat,
+    /// Categories or seats.
+    Name,
+    Price,
+    /// The prices of one ticket type.
+    TypePrice,
+    /// Names of ticket types.
+    Type,
+    Currency,
+    /// Numbers that are not prices.
+    Figure,
+    Note,
+    Unknown,
+}
+
+const CATEGORIES: &str = "category categories class grade tier level band zone section catégorie kategorie \
+    preiskategorie preisgruppe 등급 구분 구역";
+const PRICES: &str =
+    "amount price prices cost fare preis preise betrag prix 가격 금액 요금 판매가 정가 단가 관람료";
+const TYPES: &str = "type tickettype ticketart tarif 권종 대상";
+const NOTES: &str =
+    "note notes comment comments description remark remarks bemerkung beschreibung 비고 설명 메모";
+const FIGURES: &str = "no nr number # id code seats row rows count capacity quantity qty sold revenue color \
+    colour date anzahl plätze reihe 번호 순번 연번 코드 좌석수 수량 매수 인원 매출 날짜";
+/// Not prices on their own, but `Price + fee` is one.
+const SURCHARGES: &str = "fee fees tax vat gst gebühr mwst 수수료 부가세";
+const TICKET_TYPES: &str = "adult adults standard regular full general normal youth teen junior child children \
+    kid kids infant student students senior seniors concession concessions reduced disabled member members \
+    veteran veterans erwachsene erwachsener vollpreis normalpreis ermäßigt ermässigt jugendliche kind kinder \
+    schüler studenten senioren 성인 일반 어른 대인 청소년 학생 대학생 중고생 어린이 아동 소인 유아 경로 시니어 우대 \
+    경로우대 장애인 국가유공자 유공자 군인 회원";
+/// May accompany a type's name, as in `Child under 12`.
+const QUALIFIERS: &str = "under over and or to years ticket tickets ab bis 만 이상 이하 미만";
+const DISCOUNTS: &str = "% discount off rabatt 할인 할인액 할인율";
+/// ISO 4217 codes that are also English words or abbreviations.
+const HOMONYMS: &str = "all bob cup gel mad mop pen sos std top try";
+
+const WHOLE_HEADINGS: [(Role, &str); 6] = [
+    (Role::Category, CATEGORIES),
+    (Role::Seat, "seat seatguid seatid seatno seatnumber platz sitz sitzplatz 좌석 좌석번호"),
+    (Role::Name, "name categoryorseat categoryseat categoryname 이름 등급명"),
+    (Role::Price, PRICES),
+    (Role::Type, TYPES),
+    (Role::Currency, "currency währung 통화"),
+];
+
+/// The words of `text`, in lower case. `priceCents` has two.
+pub(super) fn words(text: &str) -> Vec<String> {
+    let (mut spaced, mut after_lower) = (String::new(), false);
+    for c in text.chars() {
+        if after_lower && c.is_uppercase() {
+            spaced.push(' ');
+        }
+        after_lower = c.is_lowercase();
+        spaced.push(if "()[]（）_/:.,;-*·※".contains(c) { ' ' } else { c });
+    }
+    folded(&spaced).split_whitespace().map(str::to_owned).collect()
+}
+
+pub(super) fn is_among(word: &str, known: &str) -> bool {
+    known.split(' ').any(|known| known == word)
+}
+
+/// Korean compounds end in their noun: 좌석등급 is a 등급.
+fn is_kind_of(word: &str, known: &str) -> bool {
+    known.split(' ').any(|known| known == word || (!known.is_ascii() && word.ends_with(known)))
+}
+
+/// The text before a bracket, and the text in it.
+fn split_bracket(cell: &str) -> (&str, &str) {
+    let (outer, inner) = cell.split_once(['(', '[', '（']).unwrap_or((cell, ""));
+    (outer.trim(), inner.trim().trim_end_matches([')', ']', '）']))
+}
+
+/// The role of a heading that is one known term and nothing else.
+pub(super) fn exact(cell: &str) -> Option<Role> {
+    let whole = words(split_bracket(cell).0).concat();
+    WHOLE_HEADINGS.iter().find(|(_, known)| is_among(&whole, known)).map(|(role, _)| *role)
+}
+
+pub(super) fn role(cell: &str) -> Role {
+    if !type_words(cell).is_empty() {
+        return Role::TypePrice;
+    }
+    if let Some(role) = exact(cell) {
+        return role;
+    }
+    // The last noun decides: `Price category` holds categories, `Category price per seat` holds prices.
+    let mut nouns = words(split_bracket(cell).0);
+    let end = nouns.iter().position(|word| is_among(word, "per pro for with without incl excl inkl"));
+    nouns.truncate(end.unwrap_or(nouns.len()));
+    let ends_in = |known| nouns.last().is_some_and(|word| is_kind_of(word, known));
+    let by_noun =
+        [(Role::Category, CATEGORIES), (Role::Type, TYPES), (Role::Note, NOTES), (Role::Figure, FIGURES)];
+    if let Some((role, _)) = by_noun.into_iter().find(|(_, known)| ends_in(known)) {
+        role
+    } else if nouns.iter().any(|word| is_kind_of(word, PRICES)) || !amount::codes(cell).is_empty() {
+        Role::Price
+    } else if ends_in(SURCHARGES) {
+        Role::Figure
+    } else {
+        Role::Unknown
+    }
+}
+
+/// A heading as the name of a ticket type: `Youth` for `Youth price (EUR)` and `Price (Youth)`. May be empty.
+pub(super) fn type_name(cell: &str) -> String {
+    let without_money = |text: &str| {
+        let tokens = text.split(|c: char| c.is_whitespace() || "_,".contains(c));
+        let tokens = tokens.filter(|token| !is_among(&folded(token), PRICES) && currency(token).is_none());
+        let tokens = tokens.map(|token| {
+            let stem = ["요금", "가격"].iter().find_map(|noun| token.strip_suffix(noun));
+            let stem = stem.or_else(|| token.strip_suffix('가').filter(|stem| is_among(stem, TICKET_TYPES)));
+            stem.unwrap_or(token)
+        });
+        Vec::from_iter(tokens.filter(|token| !token.is_empty())).join(" ")
+    };
+    let (outer, inner) = split_bracket(cell);
+    let is_unit = super::unit::in_heading(inner).is_some();
+    match (without_money(outer), without_money(if is_unit { "" } else { inner })) {
+        (outer, inner) if outer.is_empty() || inner.is_empty() => outer + &inner,
+        (outer, inner) => format!("{outer} ({inner})"),
+    }
+}
+
+/// The known ticket types that `cell` names. Empty if it says more, as `Adult weekend` and `Youth discount` do.
+pub(super) fn type_words(cell: &str) -> Vec<String> {
+    let name = type_name(cell);
+    let (outer, inner) = split_bracket(&name);
+    let (types, rest): (Vec<_>, Vec<_>) =
+        words(outer).into_iter().partition(|word| is_among(word, TICKET_TYPES));
+    let is_plain = rest.iter().all(|word| is_among(word, QUALIFIERS) || word.contains(char::is_numeric))
+        && !words(inner).iter().any(|word| is_among(word, DISCOUNTS) || is_kind_of(word, FIGURES));
+    if is_plain { types } else { Vec::new() }
+}
+
+/// The currency sign or code in a heading such as `Price (EUR)`.
+pub(super) fn currency(cell: &str) -> Option<String> {
+    words(cell).into_iter().find_map(|word| {
+        let sign = if is_among(&word, "천원 만원") { "원".to_owned() } else { word.to_uppercase() };
+        let is_meant = !is_among(&word, HOMONYMS) || cell.trim_end_matches([')', ']']).ends_with(&sign);
+        (is_meant && !amount::codes(&sign).is_empty()).then_some(sign)
+    })
+}
+
+/// The currency that a title or footnote such as `All prices in EUR` declares for the whole table.
+pub(super) fn declared_currency(note: &str) -> Option<String> {
+    match &words(note)[..] {
+        [only] => currency(only),
+        words => {
+            let mut declaring =
+                words.windows(2).filter(|pair| is_among(&pair[0], "in currency unit währung 단위 통화"));
+            declaring.find_map(|pair| currency(&pair[1]))
+        }
+    }
+}
