@@ -194,10 +194,7 @@ impl Money {
         if let Some(expected) =
             expected.filter(|expected| expected != currency && Self::is_currency(expected))
         {
-            return Some(PlanError::new(
-                "currency",
-                format!("expected {expected}, like the hall's other prices"),
-            ));
+            return Some(PlanError::new("currency", format!("expected {expected}, like the other amounts")));
         }
         (*amount > MAX_AMOUNT).then(|| PlanError::new("amount", format!("expected at most {MAX_AMOUNT}")))
     }

@@ -85,6 +85,18 @@ async fn plans_and_showings_are_added_while_the_opening_is_open_and_never_change
 }
 
 #[tokio::test]
+async fn details_inside_a_seating_plan_are_rejected_instead_of_dropped() {
+    let instance = Instance::new().await;
+    instance.open().await;
+    for field in ["details", "blocked", "category_prices"] {
+        let mut seating = seating();
+        seating[field] = json!({});
+        let plan = put(format!("{CONCERT}/plans/hall-2")).by(OPERATOR).json(&json!({"seating": seating}));
+        assert_eq!(instance.refused(plan).await.problem(422, "invalid")["field"], format!("seating.{field}"));
+    }
+}
+
+#[tokio::test]
 async fn an_opening_pauses_resumes_drains_and_closes() {
     let instance = Instance::new().await;
     instance.send(&schedule(&opening(-1))).await.expect(201);

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+use usher_events::event::HoldSwapped;
 use usher_events::ids::SeatId;
 use usher_events::plan::{Money, SeatLabel, Showing};
 use usher_events::prices::Fares;
@@ -12,6 +14,15 @@ use super::{Opening, Refusal};
 
 /// The most seats with a price of their own in a showing. Every waiting page loads these.
 const MAX_SEAT_PRICES: usize = 2_000;
+
+/// How swaps changed a hold's total. A payment that states no amounts may be for an earlier total.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) enum Repriced {
+    No,
+    ByOtherSeats,
+    /// Even the seats of a payment do not tell its amount.
+    ByTicketType,
+}
 
 impl Opening {
     /// The fares of `seats` in the showing at `at`. Seats of the `swapped` hold keep theirs, unless their ticket
@@ -46,7 +57,35 @@ impl Opening {
             let fare = prices.fare(&hall.prices, &place.seat, &place.category, asked);
             fares.set(&place, fare.ok_or_else(|| invalid(&place.seat, unknown()))?);
         }
+        let places = hall.places(seats.iter().copied());
+        let mut currencies = places.iter().filter_map(|place| Some(fares.of(place).price?.currency));
+        if swapped.is_some() && currencies.next().is_some_and(|first| currencies.any(|other| other != first))
+        {
+            return Err(Refusal::invalid(
+                "seats",
+                "the currency has changed; release this hold and choose again",
+            ));
+        }
         Ok(fares)
+    }
+
+    /// The currency of the current prices of the showing at `at`.
+    pub(super) fn currency(&self, at: usize) -> Option<&str> {
+        self.hall_of(at)?.prices.currency().or(self.showings[at].showing.prices.currency())
+    }
+
+    /// What a swap that is not yet applied does to its hold's total.
+    pub(super) fn repriced_by(&self, swap: &HoldSwapped) -> Repriced {
+        let Some(hold) = self.holds.get(&swap.hold) else { return Repriced::No };
+        let before = self.seat_ids(hold);
+        let kept: Vec<SeatId> = before.iter().filter(|seat| swap.seats.contains(seat)).cloned().collect();
+        if self.total(hold, &kept, &hold.fares) != self.total(hold, &kept, &swap.fares) {
+            Repriced::ByTicketType
+        } else if self.total(hold, &before, &hold.fares) != self.total(hold, &swap.seats, &swap.fares) {
+            Repriced::ByOtherSeats
+        } else {
+            Repriced::No
+        }
     }
 
     /// A hold's seats with their prices in the plan, also if the showing has left that plan.

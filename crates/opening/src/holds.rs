@@ -14,6 +14,7 @@ use usher_events::prices::Fares;
 use usher_events::states::{HoldState, OpeningState};
 use usher_events::time::Timestamp;
 
+use super::fares::Repriced;
 use super::seats::NamedSeats;
 use super::slow_payments::Slow;
 use super::visits::Visit;
@@ -43,6 +44,8 @@ pub(super) struct Hold {
     pub(super) swapped: bool,
     /// Whether somebody ever began to pay.
     pub(super) was_paying: bool,
+    /// Since the first payment began, or since the start if none has.
+    pub(super) repriced: Repriced,
     pub(super) fares: Fares,
     /// Set while a payment with a deadline of its own is under way.
     pub(super) slow: Option<Box<Slow>>,

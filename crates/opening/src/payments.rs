@@ -5,6 +5,7 @@ use usher_events::event::{PaymentEnded, PaymentStarted};
 use usher_events::ids::{Actor, HoldId, PaymentId, Ticket};
 use usher_events::time::Timestamp;
 
+use super::fares::Repriced;
 use super::holds::Hold;
 use super::{ApplyError, Decision, Opening, Refusal};
 
@@ -66,6 +67,9 @@ impl Opening {
     pub(super) fn payment_started(&mut self, event: &PaymentStarted) -> Result<(), ApplyError> {
         let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
         hold.payments.push(event.payment);
+        if !hold.was_paying {
+            hold.repriced = Repriced::No;
+        }
         (hold.swapped, hold.was_paying) = (false, true);
         self.seats_chosen(&event.ticket);
         event

@@ -13,6 +13,7 @@ use usher_events::states::SeatState;
 use usher_events::states::{BookingState, HoldState};
 use usher_events::time::Timestamp;
 
+use super::fares::Repriced;
 use super::holds::{Hold, MAX_SEATS_OF_HOLD, check_size};
 use super::{ApplyError, CheckIn, Decision, Opening, Refusal, Resource};
 
@@ -74,13 +75,14 @@ impl Paid<'_> {
     }
 
     /// The fares of a hold's `places`, with the amounts that it states.
-    fn fares(&self, hold: &Hold, places: &[SeatLabel]) -> Result<Fares, Refusal> {
-        let listed = places.iter().find_map(|place| hold.fares.of(place).price);
-        let currency = listed.as_ref().or(self.amounts.values().next()).map(|price| price.currency.as_str());
+    fn fares(&self, hold: &Hold, places: &[SeatLabel], of_hall: Option<&str>) -> Result<Fares, Refusal> {
+        let listed = places.iter().find_map(|place| hold.fares.of(place).price).map(|price| price.currency);
+        let listed = listed.as_deref().or(of_hall);
+        let currency = listed.or(self.amounts.values().next().map(|price| price.currency.as_str()));
         let mut fares = hold.fares.clone();
         for (seat, amount) in self.amounts {
             // A stored opening may have a currency that is no longer accepted.
-            let is_as_listed = listed.as_ref().is_some_and(|listed| listed.currency == amount.currency);
+            let is_as_listed = listed == Some(amount.currency.as_str());
             if let Some(fault) =
                 amount.fault(currency).filter(|fault| !is_as_listed || fault.path != "currency")
             {
@@ -137,7 +139,7 @@ impl Opening {
             false if by_visitor => {
                 return Err(Refusal::invalid("paid", "only the shop or staff can state amounts"));
             }
-            false => payment.fares(found, &self.plan_places(found))?,
+            false => payment.fares(found, &self.plan_places(found), self.currency(found.showing as usize))?,
         };
         let settled = self.settle(now, found, seats);
         if by_visitor {
@@ -188,7 +190,8 @@ impl Opening {
     ) -> (Option<Vec<SeatId>>, Fares) {
         let held: Vec<SeatId> = self.plan_places(hold).into_iter().map(|place| place.seat).collect();
         let are_held = named.as_ref().is_none_or(|named| are_same(named, &held));
-        let is_certain = has_amounts || are_held && !(hold.was_paying && hold.swapped && named.is_none());
+        let harmless = if named.is_some() { Repriced::ByOtherSeats } else { Repriced::No };
+        let is_certain = has_amounts || are_held && hold.repriced <= harmless;
         let seats = named.filter(|_| !are_held).unwrap_or(held);
         let unknown = || Fares(seats.iter().map(|seat| (seat.clone(), Fare::default())).collect());
         let fares = if is_certain { fares.only(&seats) } else { unknown() };

@@ -238,8 +238,8 @@ impl Page<'_> {
             }
             Rule::Payments => say!(
                 self,
-                "{payments} payments: {bookings} became bookings, {refunds} could not and must go back.",
-                "결제 {payments}건: 예매가 된 것 {bookings}건, 되지 못해 환불할 것 {refunds}건입니다."
+                "{payments} confirmations: {bookings} became bookings, {refunds} could not and must go back.",
+                "확정 요청 {payments}건: 예매가 된 것 {bookings}건, 되지 못해 환불할 것 {refunds}건입니다."
             ),
             Rule::Deadlines => say!(
                 self,

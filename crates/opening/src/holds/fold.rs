@@ -6,6 +6,7 @@ use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 
 use super::{Hold, Visitor};
+use crate::fares::Repriced;
 use crate::{ApplyError, Opening};
 
 impl Opening {
@@ -22,6 +23,7 @@ impl Opening {
             payments: Vec::new(),
             swapped: false,
             was_paying: false,
+            repriced: Repriced::No,
             fares: event.fares.clone(),
             slow: None,
             former_places: Box::default(),
@@ -45,7 +47,9 @@ impl Opening {
         let (_, freed) = self.find_seats(&event.showing, &event.freed)?;
         self.set_seats(showing, &freed, SeatState::Free);
         self.set_seats(showing, &seats, SeatState::Held);
+        let repriced = self.repriced_by(event);
         let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
+        hold.repriced = hold.repriced.max(repriced);
         hold.seats = seats;
         hold.max_seats = self.policy.max_seats;
         hold.swapped = true;

@@ -157,6 +157,38 @@ fn a_refund_is_what_was_paid_or_unknown_and_never_the_price_of_other_seats() {
 }
 
 #[test]
+fn a_refund_is_unknown_if_a_swap_changed_the_total_even_where_no_payment_was_started() {
+    let by_swap = [
+        (typed(swap(1, ANN, &["B2"]), &[("B2", "Youth")]), [Some(8_000), Some(8_000)], "B2"),
+        (swap(1, ANN, &["A1"]), [None, Some(20_000)], "A1"),
+        (typed(swap(1, ANN, &["B1"]), &[("B1", "Adult")]), [None, None], "B1"),
+    ];
+    for (swap, expected, seat) in by_swap {
+        let mut sale = on_sale();
+        sale.done(typed(hold(1, ANN, &["B1"]), &[("B1", "Youth")]));
+        sale.staff(swap);
+        sale.done(release(1, ANN));
+        let payments = [confirm(1, 1, "unnamed"), confirm_for(2, 1, "named", &[seat])];
+        assert_eq!(payments.map(|payment| sale.refund_of(payment)), expected, "{seat}");
+    }
+}
+
+#[test]
+fn a_hold_never_has_two_currencies() {
+    let mut sale = given(ann_and_ben_inside());
+    let in_currency = |currency| {
+        let price = json!({"amount": 2_000, "currency": currency});
+        reprice(json!({"seat_prices": {"A1": price, "A2": price}}))
+    };
+    sale.staff(in_currency("EUR"));
+    sale.done(hold(1, ANN, &["B1"]));
+    sale.when(paying(1, [("B1", won(1))])).then_invalid("paid.B1.currency");
+    sale.staff(swap(1, ANN, &["A1"]));
+    sale.staff(in_currency("KRW"));
+    sale.when(swap(1, ANN, &["A1", "A2"])).then_invalid("seats");
+}
+
+#[test]
 fn absurd_amounts_currencies_types_and_dates_are_refused_by_their_field() {
     let mut sale = on_sale();
     sale.done(hold(1, ANN, &["A1"]));
