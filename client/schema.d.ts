@@ -159,7 +159,7 @@ export interface paths {
         delete?: never;
         options?: never;
         head?: never;
-        /** Update an opening's title or times. */
+        /** Update an opening's title, poster or times. */
         patch: operations["reschedule"];
         trace?: never;
     };
@@ -257,8 +257,8 @@ export interface paths {
         post?: never;
         /**
          * Cancel a booking and free its seats.
-         * @description Visitors can cancel if the policy allows it (`cancel_until_s`). The merchant is notified by webhook and is
-         *     responsible for the refund.
+         * @description Visitors can cancel if the policy allows it (`cancel_until_s`), until they are checked in. The merchant is
+         *     notified by webhook and is responsible for the refund.
          */
         delete: operations["cancel"];
         options?: never;
@@ -285,7 +285,12 @@ export interface paths {
          *     admits whoever presents it, and the visitor can keep it or pass it on.
          */
         post: operations["code"];
-        delete?: never;
+        /**
+         * Replace a leaked door code.
+         * @description The booking gets a new reference, and with it a new code. Doors refuse the former ones. The shop is notified by
+         *     webhook.
+         */
+        delete: operations["replace_code"];
         options?: never;
         head?: never;
         patch?: never;
@@ -317,14 +322,15 @@ export interface paths {
         };
         get?: never;
         /**
-         * Check in a booking, once across all doors.
-         * @description An offline door uploads its check-ins later with `at`. These are recorded even if they are duplicates: more than
-         *     one entry in `check_ins` means that a ticket was used twice. A door that gets no response retries with the same
-         *     id and `at`.
+         * Check in a booking or some of its seats, once across all doors.
+         * @description An offline door uploads its check-ins later with `at`. These are recorded even if the booking was cancelled
+         *     meanwhile or they are duplicates: a seat in two entries of `check_ins` was used twice. A door that gets no
+         *     response retries with the same id and `at`.
          */
         put: operations["check_in"];
         post?: never;
-        delete?: never;
+        /** Undo a check-in, so that its guests can enter again. */
+        delete: operations["undo_check_in"];
         options?: never;
         head?: never;
         patch?: never;
@@ -479,12 +485,15 @@ export interface paths {
          */
         put: operations["hold"];
         post?: never;
-        /** Release a hold. */
+        /**
+         * Release a hold.
+         * @description The shop and staff can release a visitor's hold while it has a payment with `pay_by`.
+         */
         delete: operations["release"];
         options?: never;
         head?: never;
         /**
-         * Swap a hold's seats atomically for others in the same showing.
+         * Swap a hold's seats atomically for others in the same showing, or change their ticket types.
          * @description If any requested seat is unavailable, the hold keeps its current seats.
          */
         patch: operations["swap"];
@@ -526,7 +535,10 @@ export interface paths {
          */
         put: operations["start"];
         post?: never;
-        /** Report that a payment has failed permanently. */
+        /**
+         * Report that a payment has failed permanently.
+         * @description After its last slow payment, a hold has its former deadline again. It expires at once if the visit has ended.
+         */
         delete: operations["end"];
         options?: never;
         head?: never;
@@ -733,7 +745,7 @@ export interface paths {
         options?: never;
         head?: never;
         /**
-         * Update, reschedule or cancel a showing, or change its hall.
+         * Update, reschedule or cancel a showing, or change its hall or prices.
          * @description The id does not change. Rescheduling keeps the bookings.
          */
         patch: operations["change_showing"];
@@ -1072,9 +1084,219 @@ export interface paths {
         trace?: never;
     };
 }
-export type webhooks = Record<string, never>;
+export interface webhooks {
+    "booking.cancelled": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Booked seats were cancelled */
+        post: operations["on_booking_cancelled"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "booking.code_replaced": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A booking has a new door code */
+        post: operations["on_booking_code_replaced"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "booking.confirmed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A hold was booked */
+        post: operations["on_booking_confirmed"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "booking.moved": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A booking has other seats */
+        post: operations["on_booking_moved"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "hold.expired": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A hold expired */
+        post: operations["on_hold_expired"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "hold.extended": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A hold has a new deadline */
+        post: operations["on_hold_extended"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "hold.released": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A hold was released */
+        post: operations["on_hold_released"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "refund.due": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A payment could not be booked */
+        post: operations["on_refund_due"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "refund.paid": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A refund was marked as paid */
+        post: operations["on_refund_paid"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "seats.held": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Seats were held or swapped */
+        post: operations["on_seats_held"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "showing.changed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A showing was changed */
+        post: operations["on_showing_changed"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+}
 export interface components {
     schemas: {
+        /** @description The booking that a webhook is about. */
+        AboutBooking: {
+            /** Format: uuid */
+            booking: string;
+            opening: string;
+            /** @description The visitor's queue ticket. */
+            ticket: string;
+        };
+        /** @description The hold that a webhook is about. */
+        AboutHold: {
+            /** Format: uuid */
+            hold: string;
+            opening: string;
+            /** @description The visitor's queue ticket. */
+            ticket: string;
+        };
+        /** @description The hall of the seats in a webhook. */
+        AboutSeats: {
+            /** @description The label, ticket type and price of each seat. Omitted if the views were unavailable. */
+            places?: components["schemas"]["Place"][] | null;
+            showing: string;
+        };
         /** @description A staff action. */
         ActDocument: {
             /**
@@ -1184,6 +1406,11 @@ export interface components {
              * @example nothing
              */
             relax?: string;
+            /**
+             * @description One ticket type for each seat. If omitted, all get the first type.
+             * @example []
+             */
+            ticket_types?: string[] | null;
         };
         /** @description A booking's current state. */
         BookingAnswer: {
@@ -1243,6 +1470,14 @@ export interface components {
              */
             hold: string;
             /**
+             * @description The amount paid for each seat, by `seat_guid`, in the currency of its price. Revenue and refunds use these
+             *     amounts, or else the hold's prices. It also serves as `seats`.
+             * @example {}
+             */
+            paid?: {
+                [key: string]: components["schemas"]["Price"];
+            } | null;
+            /**
              * @description The merchant's opaque payment reference: up to 255 printable characters.
              * @example payment-4711
              */
@@ -1256,6 +1491,39 @@ export interface components {
              *     ]
              */
             seats?: string[] | null;
+        };
+        BookingCancelledData: components["schemas"]["AboutBooking"] & components["schemas"]["AboutSeats"] & {
+            amount?: components["schemas"]["Price"] | null;
+            /** @description The cancelled seats. */
+            freed: string[];
+            payment_reference: string;
+            /** @description The refund's id; null if nothing was paid. */
+            refund: string | null;
+            /** @description The seats that are still booked. */
+            remaining: string[];
+        };
+        /** @description A webhook whose `type` is `booking.cancelled`. */
+        BookingCancelledEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["BookingCancelledData"];
+        };
+        /** @description A webhook whose `type` is `booking.code_replaced`. */
+        BookingCodeReplacedEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["CodeReplacedData"];
+        };
+        BookingConfirmedData: components["schemas"]["AboutBooking"] & components["schemas"]["AboutSeats"] & {
+            amount?: components["schemas"]["Price"] | null;
+            /** Format: uuid */
+            hold: string;
+            /** @description Whether the payment arrived after the hold expired. */
+            late: boolean;
+            payment_reference: string;
+            /** @description Human-readable booking reference. */
+            reference: string | null;
+            seats: string[];
+        };
+        /** @description A webhook whose `type` is `booking.confirmed`. */
+        BookingConfirmedEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["BookingConfirmedData"];
         };
         /** @description A booking's current state. */
         BookingDocument: {
@@ -1274,7 +1542,7 @@ export interface components {
             late: boolean;
             /** @example payment-4711 */
             payment_reference: string;
-            /** @description Each seat's label and price. */
+            /** @description Each seat's label, ticket type and price. */
             places: components["schemas"]["Place"][];
             /**
              * @description Human-readable booking reference, with a check letter; unique within the opening.
@@ -1296,6 +1564,19 @@ export interface components {
              * @example booked
              */
             state: string;
+        };
+        BookingMovedData: components["schemas"]["AboutBooking"] & components["schemas"]["AboutSeats"] & {
+            /** @description The seats that were given up. */
+            left: string[];
+            payment_reference: string;
+            /** @description All current seats. */
+            seats: string[];
+            /** @description The seats that replace them. */
+            taken: string[];
+        };
+        /** @description A webhook whose `type` is `booking.moved`. */
+        BookingMovedEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["BookingMovedData"];
         };
         /** @description A page of bookings. */
         BookingsDocument: {
@@ -1338,8 +1619,20 @@ export interface components {
              * @example 2026-03-02T09:41:07Z
              */
             at: string;
+            /**
+             * Format: uuid
+             * @description Its id, with which it can be undone. Missing if the view predates this field.
+             */
+            check_in?: string | null;
             /** @example door-1 */
             door: string;
+            /**
+             * @description The seats that came in; empty for the whole booking.
+             * @example [
+             *       "G7"
+             *     ]
+             */
+            seats: string[];
         };
         /** @description The seats of one price category. */
         CategoryFigures: components["schemas"]["Figures"] & {
@@ -1356,8 +1649,20 @@ export interface components {
              * @example 2026-03-02T09:41:00Z
              */
             at: string;
+            /**
+             * Format: uuid
+             * @description Its id, with which it can be undone.
+             */
+            check_in: string;
             /** @example North */
             door: string;
+            /**
+             * @description The seats that came in; empty for the whole booking.
+             * @example [
+             *       "G7"
+             *     ]
+             */
+            seats: string[];
         };
         /** @description The booking to check in, and the door. */
         CheckInBody: {
@@ -1372,6 +1677,8 @@ export interface components {
             door?: string | null;
             /** @description Instead of a code: the booking reference as typed by a user, or the booking id if it has no reference. */
             reference?: string | null;
+            /** @description The seats whose guests are arriving, by `seat_guid`. If omitted, all that are not checked in yet. */
+            seats?: string[] | null;
             /** @description The showing that this door admits to. If omitted, any showing is accepted. */
             showing?: string | null;
         };
@@ -1408,12 +1715,20 @@ export interface components {
              */
             code: string;
         };
+        CodeReplacedData: components["schemas"]["AboutBooking"] & {
+            payment_reference: string;
+            /** @description The new booking reference. */
+            reference: string;
+            showing: string;
+        };
         /** @description The booking that a door code belongs to. */
         CodedAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /** Format: uuid */
             booking: string;
+            /** @description Each seat's label, ticket type and price. */
+            places: components["schemas"]["Place"][];
             /**
              * @description The QR code, as returned to the visitor who booked.
              * @example M0 0.5h7M8 0.5h1M11 0.5h3
@@ -1469,13 +1784,13 @@ export interface components {
             bookings: number;
             /**
              * Format: int64
-             * @description Number of those bookings that are checked in.
+             * @description Number of those bookings with a seat that is checked in.
              * @example 100
              */
             checked_in: number;
             /**
              * Format: int64
-             * @description Number of seats in checked-in bookings.
+             * @description Number of seats that are checked in.
              * @example 228
              */
             guests_in: number;
@@ -1487,7 +1802,7 @@ export interface components {
             no_shows: number | null;
             /**
              * Format: int64
-             * @description Bookings that were checked in more than once.
+             * @description Bookings with a seat that was checked in more than once.
              * @example 1
              */
             twice: number;
@@ -1648,7 +1963,7 @@ export interface components {
              * @example 2
              */
             house_booked: number;
-            /** @description Total list price of the seats booked by staff. usher does not know whether they were paid for. */
+            /** @description The same for the seats booked by staff. */
             house_value: components["schemas"]["Price"][];
             /**
              * Format: int64
@@ -1656,7 +1971,7 @@ export interface components {
              * @example 4
              */
             kept: number;
-            /** @description Total list price of the seats booked by visitors, by currency. */
+            /** @description Total of the seats booked by visitors, by currency: the amounts that the shop stated, or else their prices. */
             revenue: components["schemas"]["Price"][];
             /**
              * Format: int64
@@ -1760,7 +2075,9 @@ export interface components {
              * @example [
              *       {
              *         "at": "2026-03-02T09:41:00Z",
-             *         "door": "North"
+             *         "check_in": "528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e",
+             *         "door": "North",
+             *         "seats": []
              *       }
              *     ]
              */
@@ -1944,6 +2261,12 @@ export interface components {
             extensions_left: number | null;
             /** Format: uuid */
             hold: string;
+            /**
+             * Format: date-time
+             * @description Present while a slow payment keeps the hold beyond the visit.
+             * @example 2026-03-02T11:00:00Z
+             */
+            pay_by?: string | null;
             /** @description Whether a payment is in progress. Seats cannot be swapped until it ends. */
             paying: boolean;
             /**
@@ -1994,6 +2317,13 @@ export interface components {
              * @example gangnam-1-1900
              */
             showing: string;
+            /**
+             * @description Ticket types by `seat_guid`, if the showing has any. Other seats get the first type.
+             * @example {}
+             */
+            ticket_types?: {
+                [key: string]: string;
+            } | null;
             /** @description Whether a guest uses a wheelchair. Required to hold wheelchair spaces while the policy reserves them. */
             wheelchair?: boolean;
         };
@@ -2014,7 +2344,13 @@ export interface components {
             expires_at: string;
             /** Format: uuid */
             hold: string;
-            /** @description Each seat's label and price. */
+            /**
+             * Format: date-time
+             * @description Present while a slow payment keeps the hold beyond the visit.
+             * @example 2026-03-02T11:00:00Z
+             */
+            pay_by?: string | null;
+            /** @description Each seat's label, ticket type and price. */
             places: components["schemas"]["Place"][];
             /**
              * @example [
@@ -2030,6 +2366,28 @@ export interface components {
              * @example live
              */
             state: string;
+        };
+        HoldEndedData: components["schemas"]["AboutHold"] & components["schemas"]["AboutSeats"] & {
+            seats: string[];
+        };
+        /** @description A webhook whose `type` is `hold.expired`. */
+        HoldExpiredEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["HoldEndedData"];
+        };
+        HoldExtendedData: components["schemas"]["AboutHold"] & {
+            /**
+             * Format: date-time
+             * @description The new deadline. After a slow payment has ended, it can be earlier than before.
+             */
+            expires_at: string;
+        };
+        /** @description A webhook whose `type` is `hold.extended`. */
+        HoldExtendedEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["HoldExtendedData"];
+        };
+        /** @description A webhook whose `type` is `hold.released`. */
+        HoldReleasedEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["HoldEndedData"];
         };
         /** @description A page of holds. */
         HoldsDocument: {
@@ -2132,8 +2490,15 @@ export interface components {
             booked_at: string | null;
             /** Format: uuid */
             booking: string;
-            /** @description More than one entry means a duplicate check-in. */
+            /** @description A seat in more than one entry was checked in twice. */
             check_ins: components["schemas"]["CameInDocument"][];
+            /**
+             * @description References from before its code was replaced, if any. Doors must refuse them.
+             * @example [
+             *       "C4R-7TWE"
+             *     ]
+             */
+            former_references?: string[];
             /** @description Whether the payment arrived after the hold expired. */
             late: boolean;
             /** @example payment-4711 */
@@ -2169,6 +2534,12 @@ export interface components {
             expires_at: string;
             /** Format: uuid */
             hold: string;
+            /**
+             * Format: date-time
+             * @description Present while a slow payment keeps the hold beyond the visit.
+             * @example 2026-03-02T11:00:00Z
+             */
+            pay_by?: string | null;
             /**
              * @description live, released, expired or booked.
              * @example live
@@ -2270,7 +2641,7 @@ export interface components {
              */
             block?: string | null;
             /**
-             * @description All seats after the move: the same number, at the same prices.
+             * @description All seats after the move: the same number, currently at the same prices. They inherit ticket types and amounts.
              * @example [
              *       "G8",
              *       "G9"
@@ -2352,6 +2723,11 @@ export interface components {
                 [key: string]: unknown;
             };
             /**
+             * @description URL of the poster, if any.
+             * @example https://tickets.example/poster.jpg
+             */
+            poster?: string | null;
+            /**
              * @description scheduled, drawing, open, paused, draining or closed.
              * @example scheduled
              */
@@ -2406,6 +2782,16 @@ export interface components {
             /** @example 528ca33d-6f0e-4c1b-9a57-0d1c2b3a4f5e.0 */
             refund: string;
         };
+        /** @description A payment attempt. */
+        PaymentBody: {
+            /**
+             * Format: date-time
+             * @description Deadline of a slow payment, such as a bank transfer. The seats stay held until then, even after the visit.
+             *     Only the shop and staff can set it, within the policy's `max_payment_s` of the hold's first slow payment.
+             * @example null
+             */
+            pay_by?: string | null;
+        };
         /**
          * @description A seat's label and price.
          * @example {
@@ -2436,6 +2822,8 @@ export interface components {
             seat: string;
             /** @description The plan's custom label for the seat. */
             seat_label?: string | null;
+            /** @description The ticket type of a held or booked seat, if the showing has ticket types. */
+            ticket_type?: string | null;
             /** @description Floor or section of the hall; empty if the plan has none. */
             zone: string;
         };
@@ -2456,7 +2844,7 @@ export interface components {
         PlanBody: {
             /**
              * @description Seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can hold),
-             *     `blocked` seats with a reason, `opens_at` for later releases, and prices.
+             *     `blocked` seats with a reason, `opens_at` for later releases, prices and `ticket_types`.
              * @example {
              *       "blocked": {
              *         "A1": "a pillar"
@@ -2611,6 +2999,28 @@ export interface components {
         } | {
             seat: string;
         };
+        /** @description Prices of a showing. Each entry overrides the plan's. */
+        Prices: {
+            /**
+             * @description Standard prices by category.
+             * @default {}
+             */
+            category_prices: {
+                [key: string]: components["schemas"]["Price"];
+            };
+            /**
+             * @description Prices of single seats, which apply to every ticket type.
+             * @default {}
+             */
+            seat_prices: {
+                [key: string]: components["schemas"]["Price"];
+            };
+            /**
+             * @description Replaces the plan's ticket types, unless empty. The first is the default.
+             * @default []
+             */
+            ticket_types: components["schemas"]["TicketType"][];
+        };
         /**
          * @description A problem document, with a stable `type` and machine-readable details.
          * @example {
@@ -2621,7 +3031,154 @@ export interface components {
          *       "type": "urn:usher:problem:not-found"
          *     }
          */
-        Problem: Record<string, never> & {
+        Problem: {
+            /** @description `view-behind`: the position that the view has not reached. */
+            after?: string | null;
+            /** @description `seats-taken`, `place-rule`: the nearest free seats of the same number, if any were found. */
+            alternative?: string[] | null;
+            amount?: components["schemas"]["Price"] | null;
+            /** @description The log position at which the request was refused. */
+            as_of?: string | null;
+            /**
+             * Format: date-time
+             * @description `already-in`: the time of the first check-in.
+             */
+            at?: string | null;
+            /**
+             * Format: int32
+             * @description `too-many-seats`: the number of seats that the visitor has booked.
+             */
+            booked?: number | null;
+            /**
+             * Format: uuid
+             * @description `refund-due`: the id under which the payment was settled.
+             */
+            booking?: string | null;
+            /**
+             * Format: int32
+             * @description `no-such-choice`: the number of seats requested.
+             */
+            count?: number | null;
+            /** @description `already-in`: the door of the first check-in. */
+            door?: string | null;
+            /**
+             * Format: date-time
+             * @description `hold-over`: when the hold expired; null if it was released.
+             */
+            expired_at?: string | null;
+            /** @description `invalid`, `malformed`: the path of the field, or the name of the parameter or header. */
+            field?: string | null;
+            /**
+             * Format: int32
+             * @description `no-such-choice`: the number of free seats.
+             */
+            free?: number | null;
+            /**
+             * Format: int32
+             * @description `nothing-to-admit`: the unused capacity.
+             */
+            free_slots?: number | null;
+            /**
+             * Format: int32
+             * @description `too-many-seats`: the number of seats that the visitor holds.
+             */
+            held?: number | null;
+            /**
+             * Format: uuid
+             * @description `refund-due`, `hold-over`, `hold-booked`, `payment-under-way`, `visitor-releases`: the hold's id.
+             */
+            hold?: string | null;
+            /** @description `too-many-joins`: the rate limit that was exceeded. */
+            limit?: string | null;
+            /**
+             * Format: int64
+             * @description `too-large`: the size limit, if known.
+             */
+            max_bytes?: number | null;
+            /**
+             * Format: int32
+             * @description `too-many-choices`: the limit of seat selections per visit.
+             */
+            max_choices?: number | null;
+            /**
+             * Format: int32
+             * @description `no-more-extensions`: the limit per visitor.
+             */
+            max_extensions?: number | null;
+            /**
+             * Format: int32
+             * @description `too-many-seats`: the limit per visitor.
+             */
+            max_seats?: number | null;
+            /**
+             * Format: int32
+             * @description `full`, `too-many-tickets`: the limit of queue tickets.
+             */
+            max_tickets?: number | null;
+            /**
+             * Format: int32
+             * @description `not-your-turn`: the rank in the queue; null in the lobby.
+             */
+            number?: number | null;
+            /**
+             * Format: date-time
+             * @description `archived`: when the opening and its last showing were over.
+             */
+            over_at?: string | null;
+            /** @description `refund-due`: the payment to refund. */
+            payment_reference?: string | null;
+            /** @description `seats-taken`, `place-rule`: the labels of `seats` and `alternative`. */
+            places?: components["schemas"]["Place"][] | null;
+            /**
+             * Format: int32
+             * @description `not-your-turn`: the current position in the queue; null in the lobby.
+             */
+            position?: number | null;
+            /**
+             * Format: int32
+             * @description `nothing-to-admit`: the number of waiting visitors who are present.
+             */
+            present?: number | null;
+            /**
+             * @description `refund-due`: seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats.
+             *     `pass-refused`, `claim-refused`: why the token was rejected.
+             */
+            reason?: string | null;
+            /** @description `already-in`: the booking reference. */
+            reference?: string | null;
+            /** @description `refund-due`: the refund's id, as in the `refund.due` webhook and the list of refunds. */
+            refund?: string | null;
+            /** @description `place-rule`: the first rule that was violated. */
+            rule?: string | null;
+            /** @description `hall-in-use`: a seat that the new plan does not preserve. */
+            seat?: string | null;
+            /** @description `seats-taken`, `place-rule`: a `RefusedSeat` for each seat. `unknown-seats`: seat ids. */
+            seats?: unknown[] | null;
+            /**
+             * Format: int32
+             * @description `not-your-turn`: the highest number admitted so far.
+             */
+            serving_number?: number | null;
+            /** @description Problems about a showing or its seats: the showing's id. */
+            showing?: string | null;
+            /**
+             * @description `wrong-state`: the opening's state. `not-your-turn`, `not-inside`, `gone`, `already-served`: the queue
+             *     ticket's state.
+             */
+            state?: string | null;
+            /**
+             * Format: int64
+             * @description `timed-out`: the time limit in seconds.
+             */
+            timeout_s?: number | null;
+            /**
+             * Format: date-time
+             * @description `sale-over`, `too-late-to-hold`, `merchant-cancels`: the deadline that has passed, if there is one.
+             */
+            until?: string | null;
+            /** @description `no-such-choice`: a value of `best.relax` that would succeed, if any. */
+            would_do?: string | null;
+        } & {
             /** @description Explanation of this occurrence. */
             detail?: string;
             /**
@@ -2730,6 +3287,35 @@ export interface components {
              */
             paid: number;
         };
+        RefundDueData: components["schemas"]["AboutBooking"] & {
+            amount?: components["schemas"]["Price"] | null;
+            /** Format: uuid */
+            hold: string;
+            payment_reference: string;
+            /** @description The label, ticket type and price of each seat. Omitted if the views were unavailable. */
+            places?: components["schemas"]["Place"][] | null;
+            /** @description seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats. */
+            reason: string;
+            /** @description The refund's id, as in the `refund-due` problem and the list of refunds. */
+            refund: string;
+            /** @description The seats that were paid for. Can be omitted if the views were unavailable. */
+            seats?: string[] | null;
+            /** @description Omitted if the views were unavailable. */
+            showing?: string | null;
+        };
+        /** @description A webhook whose `type` is `refund.due`. */
+        RefundDueEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["RefundDueData"];
+        };
+        RefundPaidData: components["schemas"]["AboutBooking"] & {
+            payment_reference: string;
+            /** @description The refund's id. */
+            refund: string;
+        };
+        /** @description A webhook whose `type` is `refund.paid`. */
+        RefundPaidEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["RefundPaidData"];
+        };
         /** @description A page of refunds. */
         RefundsDocument: {
             /** @example 3.1042 */
@@ -2758,6 +3344,18 @@ export interface components {
              * @example seats-taken
              */
             reason: string;
+        };
+        /** @description An element of `seats` in the problems `seats-taken` and `place-rule`. */
+        RefusedSeat: {
+            /** @description `place-rule`: no_single_seat, wheelchair_kept, companion_with_wheelchair or house_kept. */
+            rule?: string | null;
+            /**
+             * @description The `seat_guid`.
+             * @example G7
+             */
+            seat: string;
+            /** @description `seats-taken`: held, booked, blocked or not_for_you. */
+            why?: string | null;
         };
         /** @description Rehearsal parameters. */
         RehearsalBody: {
@@ -2791,12 +3389,14 @@ export interface components {
              * @description When the lobby closes. Can be changed only until it has closed.
              */
             opens_at?: string;
+            /** @description HTTPS URL of the image that the pages show; null removes it. */
+            poster?: string | null;
             /** @description Display title. */
             title?: string;
-            /** @description Translations of the title. Replaces all existing translations. */
+            /** @description Replaces all translations of the title: `{}` removes them, and null leaves them unchanged. */
             titles?: {
                 [key: string]: string;
-            };
+            } | null;
         };
         /**
          * @description A staff permission.
@@ -2951,6 +3551,14 @@ export interface components {
             max_extensions: number;
             /**
              * Format: int32
+             * @description Maximum seconds that a shop can give a slow payment, such as a bank transfer. Its seats stay held after the
+             *     visit. If null, payments cannot have a deadline of their own.
+             * @default null
+             * @example 86400
+             */
+            max_payment_s: number | null;
+            /**
+             * Format: int32
              * @description Maximum number of held and booked seats per person in the opening, across all showings and, if claims
              *     identify people, across all of their queue tickets.
              * @default 4
@@ -3032,7 +3640,7 @@ export interface components {
             closes_at: string;
             /**
              * @description Per plan: seat kinds (`wheelchair`, `companion`, `restricted_view`, and `house`, which only an operator can
-             *     hold), `blocked` seats with a reason, `opens_at` for later releases, and prices.
+             *     hold), `blocked` seats with a reason, `opens_at` for later releases, prices and `ticket_types`.
              * @example {
              *       "gangnam-1": {
              *         "blocked": {},
@@ -3132,6 +3740,8 @@ export interface components {
             policy?: {
                 [key: string]: unknown;
             };
+            /** @description HTTPS URL of the image that the pages show. */
+            poster?: string | null;
             /** @description The showings. */
             showings?: components["schemas"]["ShowingBody"][];
             /**
@@ -3236,7 +3846,7 @@ export interface components {
         /** @description Seats of a showing. */
         Seated: {
             amount: components["schemas"]["Price"] | null;
-            /** @description Each seat's label and price. */
+            /** @description Each seat's label, ticket type and price. */
             places: components["schemas"]["Place"][];
             /**
              * @example [
@@ -3275,14 +3885,33 @@ export interface components {
              */
             version: number;
         };
+        SeatsHeldData: components["schemas"]["AboutHold"] & components["schemas"]["AboutSeats"] & {
+            /** Format: date-time */
+            expires_at: string;
+            /** @description After a swap, the seats that were given up. */
+            freed?: string[] | null;
+            seats: string[];
+        };
+        /** @description A webhook whose `type` is `seats.held`. */
+        SeatsHeldEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["SeatsHeldData"];
+        };
         /** @description A showing's current state. */
         ShowingAnswer: {
             /** @example 3.1042 */
             as_of: string;
             /** @description Whether the showing is cancelled. */
             cancelled: boolean;
+            /**
+             * Format: date-time
+             * @example 2026-03-02T12:00:00Z
+             */
+            ends_at?: string | null;
             /** @example gangnam-1 */
             plan: string;
+            prices?: components["schemas"]["Prices"] | null;
+            /** @example Seoul */
+            region?: string | null;
             /**
              * Format: int32
              * @description Number of seats.
@@ -3307,14 +3936,28 @@ export interface components {
             titles?: {
                 [key: string]: string;
             };
+            /** @example Lumen Gangnam */
+            venue?: string | null;
         };
         /** @description A showing. */
         ShowingBody: {
+            /**
+             * Format: date-time
+             * @description End time.
+             * @example null
+             */
+            ends_at?: string | null;
             /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
              */
             plan: string;
+            prices?: components["schemas"]["Prices"] | null;
+            /**
+             * @description The venue's city or region.
+             * @example Seoul
+             */
+            region?: string | null;
             /**
              * @description Showing id.
              * @example gangnam-1-1900
@@ -3345,6 +3988,35 @@ export interface components {
             titles?: {
                 [key: string]: string;
             };
+            /**
+             * @description The cinema or theatre, by which visitors choose among many showings.
+             * @example Lumen Gangnam
+             */
+            venue?: string | null;
+        };
+        /** @description The showing after the change. */
+        ShowingChangedData: {
+            cancelled: boolean;
+            /** Format: date-time */
+            ends_at?: string | null;
+            opening: string;
+            plan: string;
+            prices?: components["schemas"]["Prices"] | null;
+            region?: string | null;
+            showing: string;
+            /** Format: date-time */
+            starts_at: string;
+            time_zone?: string | null;
+            title: string;
+            /** @description Translations of the title, by BCP 47 language tag. */
+            titles: {
+                [key: string]: string;
+            };
+            venue?: string | null;
+        };
+        /** @description A webhook whose `type` is `showing.changed`. */
+        ShowingChangedEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["ShowingChangedData"];
         };
         /** @description Changes to a showing. Omitted fields are unchanged. */
         ShowingChanges: {
@@ -3354,10 +4026,18 @@ export interface components {
              */
             cancelled?: boolean;
             /**
+             * Format: date-time
+             * @description End time; null removes it. If omitted, it moves with `starts_at`.
+             */
+            ends_at?: string | null;
+            /**
              * @description Another of the opening's plans. If nothing is held and nothing was ever booked, any plan is allowed.
              *     Otherwise it must keep every seat's label and price, and can add seats.
              */
             plan?: string;
+            prices?: components["schemas"]["Prices"] | null;
+            /** @description The venue's city or region; null removes it. */
+            region?: string | null;
             /**
              * Format: date-time
              * @description Start time.
@@ -3368,10 +4048,12 @@ export interface components {
             time_zone?: string | null;
             /** @description Display title. */
             title?: string;
-            /** @description Translations of the title. Replaces all existing translations. */
+            /** @description Replaces all translations of the title: `{}` removes them, and null leaves them unchanged. */
             titles?: {
                 [key: string]: string;
-            };
+            } | null;
+            /** @description The cinema or theatre; null removes it. */
+            venue?: string | null;
         };
         /** @description A showing. */
         ShowingDocument: {
@@ -3381,10 +4063,23 @@ export interface components {
              */
             cancelled?: boolean;
             /**
+             * Format: date-time
+             * @description End time, if known.
+             * @example 2026-03-02T12:00:00Z
+             */
+            ends_at?: string | null;
+            /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
              */
             plan: string;
+            /** @description Prices that override the plan's, if any. */
+            prices?: components["schemas"]["Prices"];
+            /**
+             * @description The venue's city or region, if known.
+             * @example Seoul
+             */
+            region?: string | null;
             /**
              * @description `house` seats that have been released for sale, if any.
              * @example [
@@ -3415,14 +4110,31 @@ export interface components {
             titles?: {
                 [key: string]: string;
             };
+            /**
+             * @description The cinema or theatre, if known.
+             * @example Lumen Gangnam
+             */
+            venue?: string | null;
         };
         /** @description A showing's properties. */
         ShowingFields: {
+            /**
+             * Format: date-time
+             * @description End time.
+             * @example null
+             */
+            ends_at?: string | null;
             /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
              */
             plan: string;
+            prices?: components["schemas"]["Prices"] | null;
+            /**
+             * @description The venue's city or region.
+             * @example Seoul
+             */
+            region?: string | null;
             /**
              * Format: date-time
              * @description Start time.
@@ -3448,6 +4160,11 @@ export interface components {
             titles?: {
                 [key: string]: string;
             };
+            /**
+             * @description The cinema or theatre, by which visitors choose among many showings.
+             * @example Lumen Gangnam
+             */
+            venue?: string | null;
         };
         /** @description A showing's sales. */
         ShowingSales: components["schemas"]["SalesTotal"] & {
@@ -3616,6 +4333,11 @@ export interface components {
              * @example 0.25
              */
             poll_jitter: number;
+            /**
+             * @description URL of the poster, if any.
+             * @example https://tickets.example/poster.jpg
+             */
+            poster?: string | null;
             rate: components["schemas"]["Rate"];
             /**
              * @description Present only if the visitors are simulated by `usher rehearse`.
@@ -3699,6 +4421,13 @@ export interface components {
              *     ]
              */
             seats: string[];
+            /**
+             * @description Ticket types by `seat_guid`. Other seats keep their type and price; new ones get the first type.
+             * @example {}
+             */
+            ticket_types?: {
+                [key: string]: string;
+            } | null;
             /** @description As for a new hold. */
             wheelchair?: boolean;
         };
@@ -3777,6 +4506,22 @@ export interface components {
             state: string;
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
             ticket: string;
+        };
+        /** @description A kind of admission ticket, such as adult, youth or senior. */
+        TicketType: {
+            /** @description The type is sold only in these categories. Empty for the first type, which has the standard prices. */
+            category_prices?: {
+                [key: string]: components["schemas"]["Price"];
+            };
+            /**
+             * @description Identifies the type in requests, and is shown if there is no translation.
+             * @example Youth
+             */
+            name: string;
+            /** @description Translations of the name, by BCP 47 language tag. */
+            titles?: {
+                [key: string]: string;
+            };
         };
         /** @description Request statistics for the last 30 seconds. */
         Traffic: {
@@ -3915,6 +4660,40 @@ export interface components {
              */
             since: string;
             /** @example booking.confirmed */
+            type: string;
+        };
+        /** @description The CloudEvents attributes of every webhook. */
+        WebhookEvent: {
+            /** @example application/json */
+            datacontenttype: string;
+            /**
+             * @description The same for every delivery attempt, and never reused. Deduplicate by it.
+             * @example concert-1042-0-9f31c2aa
+             */
+            id: string;
+            /**
+             * @description Increases within an opening when compared as a string.
+             * @example 00000000000000001042.0000
+             */
+            sequence: string;
+            /** @example /v1/openings/concert */
+            source: string;
+            /** @example 1.0 */
+            specversion: string;
+            /**
+             * @description `holds/`, `bookings/` or `showings/`, followed by the id.
+             * @example bookings/528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10
+             */
+            subject: string;
+            /**
+             * Format: date-time
+             * @example 2026-03-01T11:02:00Z
+             */
+            time: string;
+            /**
+             * @description Determines the schema of `data`. Ignore types that you do not know.
+             * @example booking.confirmed
+             */
             type: string;
         };
         /** @description The webhooks of an opening. */
@@ -5085,7 +5864,7 @@ export interface operations {
                 limit?: number;
                 /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description `json`, or `csv` for all rows in one file that Excel opens in any locale */
+                /** @description `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv` */
                 format?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
@@ -5108,6 +5887,7 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["BookingsDocument"];
                     "text/csv": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
@@ -5137,7 +5917,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: the page size is out of range */
+            /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5222,7 +6002,10 @@ export interface operations {
     };
     confirm: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -5291,7 +6074,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `refund-due` with booking, hold, payment reference and reason (seats-taken, too-late, hold-released, already-booked, other-seats, too-many-seats), which is final; `id-in-use`. Instead of a refund, a visitor gets `hold-over`, `hold-booked` or, after the hold has ended, `too-many-seats` */
+            /** @description Problem `refund-due` with `refund`, `amount`, booking, hold, payment reference and reason (seats-taken, too-late, hold-released, already-booked, other-seats, too-many-seats), which is final; `id-in-use`. Where nothing was paid, the problem is instead `hold-over`, `hold-booked` or, after the hold has ended, `too-many-seats` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5327,7 +6110,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`; `invalid` if `seats` is required but missing. Problem `invalid` identifies the field */
+            /** @description Problem `id-reused`; `invalid` if `seats` is required but missing, or for `paid`. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5349,7 +6132,10 @@ export interface operations {
     };
     cancel: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -5397,6 +6183,15 @@ export interface operations {
             };
             /** @description Problem `unknown-opening` or `unknown-booking` */
             404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `already-in`: a visitor cannot cancel after check-in */
+            409: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5548,7 +6343,10 @@ export interface operations {
     };
     code: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -5663,9 +6461,112 @@ export interface operations {
             };
         };
     };
+    replace_code: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+            };
+            path: {
+                opening: string;
+                booking: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The booking with its new reference */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BookingAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-booking` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `booking-cancelled` */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `id-reused` */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     cancel_seat: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -5714,6 +6615,15 @@ export interface operations {
             };
             /** @description Problem `unknown-opening` or `unknown-booking` */
             404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `already-in`: a visitor cannot cancel after check-in */
+            409: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -5830,7 +6740,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `already-in` with `at` and `door`; `other-showing` with `showing`; `booking-cancelled` */
+            /** @description Problem `already-in` with `at` and `door`; `other-showing` with `showing`; `booking-cancelled`; `code-replaced` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5866,8 +6776,88 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: a mistyped reference, or a code that this usher did not issue; `id-reused`. Problem `invalid` identifies the field */
+            /** @description Problem `invalid`: a mistyped reference, or a code that this usher did not issue; `unknown-seats` if they are not in the booking; `id-reused`. Problem `invalid` identifies the field */
             422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    undo_check_in: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+                check_in: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Undone, now or earlier */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GuestsAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-check-in` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -6049,7 +7039,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `booking-cancelled` */
+            /** @description Problem `booking-cancelled` or `code-replaced` */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6305,7 +7295,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/octet-stream": number[];
+                    "application/octet-stream": string;
                 };
             };
             /** @description Not modified */
@@ -6428,7 +7418,7 @@ export interface operations {
                 limit?: number;
                 /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description `json`, or `csv` for all rows in one file that Excel opens in any locale */
+                /** @description `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv` */
                 format?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
@@ -6451,6 +7441,7 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["HoldsDocument"];
                     "text/csv": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
@@ -6480,7 +7471,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: the page size is out of range */
+            /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6564,7 +7555,10 @@ export interface operations {
     };
     hold: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -6691,7 +7685,10 @@ export interface operations {
     };
     release: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -6728,7 +7725,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `forbidden`: these credentials lack permission */
+            /** @description Problem `visitor-releases`: the hold has no payment with `pay_by`. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -6777,7 +7774,10 @@ export interface operations {
     };
     swap: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header: {
                 "Idempotency-Key": string;
             };
@@ -6896,7 +7896,10 @@ export interface operations {
     };
     extend: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -6966,7 +7969,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `no-more-extensions`, `hold-over`, `hold-booked` or `id-in-use` */
+            /** @description Problem `no-more-extensions`, `hold-over`, `hold-booked` or `id-in-use`; `payment-under-way` if a payment with `pay_by` sets the deadline */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7024,7 +8027,10 @@ export interface operations {
     };
     start: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -7036,7 +8042,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["Nothing"];
+                "application/json": components["schemas"]["PaymentBody"];
             };
         };
         responses: {
@@ -7103,7 +8109,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            /** @description Problem `gone`: the visit has ended, and only the shop can start a payment. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -7130,7 +8136,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `id-reused`. Problem `invalid` identifies the field */
+            /** @description Problem `id-reused`; `invalid` if `pay_by` is not allowed. Problem `invalid` identifies the field */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7865,7 +8871,7 @@ export interface operations {
                 limit?: number;
                 /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description `json`, or `csv` for all rows in one file that Excel opens in any locale */
+                /** @description `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv` */
                 format?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
@@ -7888,6 +8894,7 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["RefundsDocument"];
                     "text/csv": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
@@ -7917,7 +8924,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: the page size is out of range */
+            /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9801,7 +10808,7 @@ export interface operations {
                 limit?: number;
                 /** @description `next` from the previous page */
                 cursor?: string;
-                /** @description `json`, or `csv` for all rows in one file that Excel opens in any locale */
+                /** @description `json`, or all rows in one file: `xlsx`, which keeps references and seat labels as text, or `csv` */
                 format?: string;
                 /** @description Decimal separator for amounts in CSV: `point` or `comma` */
                 decimal?: string;
@@ -9824,6 +10831,7 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["VisitorsDocument"];
                     "text/csv": string;
+                    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                 };
             };
             /** @description Problem `malformed` identifies the parameter */
@@ -9853,7 +10861,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `invalid`: the page size is out of range */
+            /** @description Problem `invalid`: the page size is out of range, or the list is too long for xlsx */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -10265,6 +11273,325 @@ export interface operations {
                 content: {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
+            };
+        };
+    };
+    on_booking_cancelled: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["BookingCancelledEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_booking_code_replaced: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["BookingCodeReplacedEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_booking_confirmed: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["BookingConfirmedEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_booking_moved: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["BookingMovedEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_hold_expired: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["HoldExpiredEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_hold_extended: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["HoldExtendedEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_hold_released: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["HoldReleasedEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_refund_due: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["RefundDueEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_refund_paid: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["RefundPaidEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_seats_held: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["SeatsHeldEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_showing_changed: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["ShowingChangedEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
         };
     };

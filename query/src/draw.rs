@@ -27,6 +27,7 @@ use utoipa_axum::routes;
 use crate::after::{After, Views};
 use crate::answer::{Ready, json};
 use crate::cache::Wanted;
+use crate::openapi::Binary;
 use crate::state::{Document, QueryState, away};
 
 pub(crate) use cohorts::Cohorts;
@@ -156,7 +157,7 @@ async fn draw(
     ),
     responses(
         (status = 200, description = "32 bytes for each ticket",
-            body = Vec<u8>, content_type = "application/octet-stream"),
+            body = inline(Binary), content_type = "application/octet-stream"),
         (status = 304, description = "Not modified"),
         (status = 404, description = "Problem `not-found`: no such opening, or its lobby is still open, at `as_of`")
     )

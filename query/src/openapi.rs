@@ -16,6 +16,11 @@ const COMMON: Common = Common {
     with_body: &[],
 };
 
+/// A body of raw bytes.
+#[derive(utoipa::ToSchema)]
+#[schema(value_type = String, format = Binary)]
+pub(crate) struct Binary(#[allow(dead_code, reason = "only describes a response")] Vec<u8>);
+
 /// Completes what the routes say of themselves.
 pub(crate) fn complete(openapi: &mut OpenApi) {
     openapi::complete(openapi, &COMMON);

@@ -90,7 +90,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     };
     let surroundings = Surroundings { readiness, gate, metrics };
     let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
-    openapi.merge(described);
+    usher_http::openapi::merge(&mut openapi, described);
     let routes = routes.merge(of_staff);
     // Who asks is answered until others own the partitions.
     let handed_over = CancellationToken::new();

@@ -56,7 +56,7 @@ pub(crate) async fn run(config: Config, shutdown: Shutdown) -> Result<(), RoleEr
     openapi.merge(usher_command::http::described());
     let surroundings = Surroundings { readiness, gate: Gate::new(true), metrics };
     let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
-    openapi.merge(described);
+    usher_http::openapi::merge(&mut openapi, described);
     let routes = routes.merge(of_staff).merge(crate::pages::router(&config.pages));
     capabilities::log_disabled(Service::Query, &config);
     let serving = listener::serve(&config, listener, routes, openapi, surroundings, shutdown);

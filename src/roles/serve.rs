@@ -129,7 +129,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     start.readiness.set("log", Err("is being read".to_owned()));
     let surroundings = Surroundings { readiness: start.readiness.clone(), gate: start.gate.clone(), metrics };
     let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
-    openapi.merge(described);
+    usher_http::openapi::merge(&mut openapi, described);
     let routes = commands.merge(queries).merge(of_staff).merge(crate::pages::router(&config.pages));
     capabilities::log_disabled(Service::Serve, &config);
     let serving = listener::serve(&config, listener, routes, openapi, surroundings, shutdown);

@@ -84,6 +84,7 @@ impl Staff {
             .merge(webhooks::routes(self.outbox, keys));
         let (router, mut openapi) = routes.split_for_parts();
         openapi::complete(&mut openapi, &COMMON);
+        webhooks::openapi::describe(&mut openapi);
         Ok((router, openapi))
     }
 }

@@ -1,5 +1,7 @@
 //! Webhooks: how they are wired, and what operators see and do about them.
 
+pub(super) mod openapi;
+
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;

@@ -250,19 +250,18 @@ async fn schedule_body(
 #[serde(deny_unknown_fields)]
 struct RescheduleBody {
     /// Display title.
-    #[serde(default, deserialize_with = "named")]
     #[schema(value_type = String, required = false)]
     title: Option<String>,
-    /// Translations of the title. Replaces all existing translations.
-    #[serde(default, deserialize_with = "named")]
-    #[schema(value_type = Map<String, String>, required = false)]
+    /// Replaces all translations of the title: `{}` removes them, and null leaves them unchanged.
+    // Nullable, or generated clients would send `{}` when it is not set.
+    #[schema(value_type = Option<BTreeMap<String, String>>)]
     titles: Option<Titles>,
     /// HTTPS URL of the image that the pages show; null removes it.
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = Option<String>)]
     poster: Option<Option<String>>,
     /// When the lobby closes. Can be changed only until it has closed.
-    #[serde(default, deserialize_with = "named_time")]
+    #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = String, format = DateTime, required = false)]
     opens_at: Option<Timestamp>,
     /// When the opening starts draining automatically; null disables this.
@@ -270,22 +269,17 @@ struct RescheduleBody {
     #[schema(value_type = Option<String>, format = DateTime)]
     drains_at: Option<Option<Timestamp>>,
     /// When the opening closes.
-    #[serde(default, deserialize_with = "named_time")]
+    #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = String, format = DateTime, required = false)]
     closes_at: Option<Timestamp>,
 }
 
-// A field that is null is told from one that is not there: what cannot be
-// null is refused, not left as it is.
+// For fields in which null removes the value, and so differs from an omitted field.
 
 pub(super) fn named<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {
     T::deserialize(deserializer).map(Some)
-}
-
-pub(super) fn named_time<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Timestamp>, D::Error> {
-    rfc3339::deserialize(deserializer).map(Some)
 }
 
 pub(super) fn named_time_or_null<'de, D: Deserializer<'de>>(

@@ -15,7 +15,7 @@ use utoipa_axum::routes;
 
 use super::callers::{BoxOffice, Operator};
 use super::openapi::ShowingAnswer;
-use super::openings::{named, named_time, named_time_or_null};
+use super::openings::{named, named_time_or_null};
 use super::{Shared, answer};
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {
@@ -103,15 +103,14 @@ async fn add_showing(
 #[serde(deny_unknown_fields)]
 struct ShowingChanges {
     /// Display title.
-    #[serde(default, deserialize_with = "named")]
     #[schema(value_type = String, required = false)]
     title: Option<String>,
-    /// Translations of the title. Replaces all existing translations.
-    #[serde(default, deserialize_with = "named")]
-    #[schema(value_type = Map<String, String>, required = false)]
+    /// Replaces all translations of the title: `{}` removes them, and null leaves them unchanged.
+    // Nullable, or generated clients would send `{}` when it is not set.
+    #[schema(value_type = Option<BTreeMap<String, String>>)]
     titles: Option<Titles>,
     /// Start time.
-    #[serde(default, deserialize_with = "named_time")]
+    #[serde(default, with = "rfc3339::option")]
     #[schema(value_type = String, format = DateTime, required = false, example = "2026-03-09T10:00:00Z")]
     starts_at: Option<Timestamp>,
     /// The venue's time zone; null if unknown.
@@ -120,12 +119,10 @@ struct ShowingChanges {
     time_zone: Option<Option<String>>,
     /// True cancels the showing: sales stop, every booking is cancelled, and the shop is notified to refund them.
     /// False resumes sales.
-    #[serde(default, deserialize_with = "named")]
     #[schema(value_type = bool, required = false)]
     cancelled: Option<bool>,
     /// Another of the opening's plans. If nothing is held and nothing was ever booked, any plan is allowed.
     /// Otherwise it must keep every seat's label and price, and can add seats.
-    #[serde(default, deserialize_with = "named")]
     #[schema(value_type = String, required = false)]
     plan: Option<PlanName>,
     /// End time; null removes it. If omitted, it moves with `starts_at`.

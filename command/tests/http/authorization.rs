@@ -24,8 +24,8 @@ fn call_of(template: &str, method: &str) -> Call {
 
 /// Whose credentials the route asks for, by its description.
 fn asks_for(said: &Value) -> Vec<&str> {
-    let schemes = said["security"].as_array().map(Vec::as_slice).unwrap_or_default();
-    schemes.iter().flat_map(|scheme| scheme.as_object().unwrap().keys()).map(String::as_str).collect()
+    let requirements = said["security"].as_array().map(Vec::as_slice).unwrap_or_default();
+    requirements.iter().map(|requirement| requirement["bearer"][0].as_str().unwrap()).collect()
 }
 
 #[tokio::test]

@@ -54,6 +54,7 @@ async fn an_opening_that_cannot_be_is_refused_by_its_field() {
     for (call, names) in [
         (without("title"), Detail("missing field `title`")),
         (with("/title", json!(7)), Field("title")),
+        (with("/showings/0/title", json!(null)), Field("showings[0].title")),
         (with("/title", json!(" ")), Field("title")),
         (with("/opens_at", json!("tomorrow")), Field("opens_at")),
         (with("/opens_at", json!(1_790_000_000)), Field("opens_at")),
@@ -239,14 +240,12 @@ async fn fields_that_nobody_knows_and_values_of_another_type_are_named() {
         (booked(json!({"hold": "7", "payment_reference": "p"})), Field("hold")),
         (booked(json!({"hold": id(1), "payment_reference": "p\n1"})), Field("payment_reference")),
         (booked(json!({"hold": id(1), "payment_reference": "p".repeat(256)})), Field("payment_reference")),
+        (booked(json!({"hold": id(1), "payment_reference": "p", "paid": {"G7": null}})), Field("paid.G7")),
         (admit(1, 0), Field("count")),
         (admit(1, 4_097), Field("count")),
         (admit(1, 1).json(&json!({"count": -1})), Field("count")),
         (admit(1, 1).json(&json!({})), Detail("missing field `count`")),
         (change(json!({"title": ""})), Field("title")),
-        (change(json!({"title": null})), Field("title")),
-        (change(json!({"opens_at": null})), Field("opens_at")),
-        (change(json!({"closes_at": null})), Field("closes_at")),
         (change(json!({"closes_at": in_s(-5)})), Field("closes_at")),
         (change(json!({"drains_at": in_s(-3_600)})), Field("drains_at")),
         (change(json!({"policy": {}})), Detail("unknown field `policy`")),
@@ -260,6 +259,30 @@ async fn fields_that_nobody_knows_and_values_of_another_type_are_named() {
         (message(json!({})), Detail("missing field `message`")),
     ] {
         check(instance.refused(call).await, 422, "invalid", &names);
+    }
+}
+
+/// Generated clients send null for every field that was not set.
+#[tokio::test]
+async fn null_in_an_optional_field_is_read_as_omitted() {
+    let instance = Instance::new().await;
+    let [a] = instance.inside(['a']).await;
+    let best = json!({"count": 1, "relax": null});
+    let body = json!({"showing": "evening", "seats": null, "best": best, "wheelchair": null});
+    instance.send(&hold(1, &a, &[]).json(&body)).await.expect(201);
+    let titles = json!({"ko": "저녁"});
+    let changes = [
+        (CONCERT.to_owned(), json!({"title": null, "titles": null, "opens_at": null, "closes_at": null})),
+        (
+            format!("{CONCERT}/showings/evening"),
+            json!({"title": null, "titles": null, "starts_at": null, "cancelled": null, "plan": null}),
+        ),
+    ];
+    for (key, (path, nulls)) in (110..).step_by(2).zip(changes) {
+        let change = |key, body: &Value| patch(path.clone()).by(OPERATOR).key(key).json(body);
+        let before = instance.send(&change(key, &json!({"titles": titles}))).await.expect(200);
+        let after = instance.send(&change(key + 1, &nulls)).await.expect(200);
+        assert_eq!((&after["title"], &after["titles"]), (&before["title"], &titles));
     }
 }
 

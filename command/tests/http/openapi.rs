@@ -101,3 +101,20 @@ async fn every_body_and_every_answer_has_an_example() {
         }
     }
 }
+
+/// A generated client sets the token of only one scheme, and sends a collection that is not nullable even if it
+/// was not set.
+#[tokio::test]
+async fn a_generated_client_authenticates_everywhere_and_erases_nothing() {
+    let instance = Instance::new().await;
+    let schemes = instance.spec.document()["components"]["securitySchemes"].as_object().unwrap();
+    assert_eq!(schemes.keys().collect::<Vec<_>>(), ["bearer"]);
+    for (path, _, said) in instance.spec.operations().into_iter().filter(|(_, method, _)| *method == "patch")
+    {
+        let body = instance.spec.schema(&said["requestBody"]["content"]["application/json"]["schema"]);
+        for (name, field) in body["properties"].as_object().into_iter().flatten() {
+            let required = body["required"].as_array().is_some_and(|all| all.contains(&name.as_str().into()));
+            assert!(required || (field["type"] != "object" && field["type"] != "array"), "{path}: {name}");
+        }
+    }
+}

@@ -64,7 +64,6 @@ async fn what_cannot_be_changed_is_refused_by_its_field() {
     instance.open().await;
     for (call, field) in [
         (change(1, &json!({"title": ""})), "title"),
-        (change(1, &json!({"title": null})), "title"),
         (change(1, &json!({"titles": {"Korean": "x"}})), "titles"),
         (change(1, &json!({"titles": {"ko": " "}})), "titles.ko"),
         (change(1, &json!({"starts_at": "tomorrow"})), "starts_at"),

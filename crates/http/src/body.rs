@@ -1,5 +1,7 @@
 //! Bodies and parameters; what is wrong with one is a problem that names it.
 
+mod nulls;
+
 use axum::body::Body;
 use axum::extract::path::ErrorKind;
 use axum::extract::rejection::PathRejection;
@@ -48,7 +50,8 @@ pub async fn read(body: Body, max: usize) -> Result<Bytes, Problem> {
     })
 }
 
-/// Reads a JSON text; the problem names the field and the place.
+/// Reads a JSON text; the problem names the field and the place. An optional field whose type has no meaning for
+/// null is read as omitted when it is null.
 pub fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Problem> {
     // Some editors begin a file with a mark of its encoding.
     let json = json.strip_prefix("\u{feff}".as_bytes()).unwrap_or(json);
@@ -57,18 +60,29 @@ pub fn parse<T: DeserializeOwned>(json: &[u8]) -> Result<T, Problem> {
         return Ok(value);
     }
     let mut deserializer = serde_json::Deserializer::from_slice(json);
-    let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
-        let field = error.path().to_string();
-        let error = error.into_inner();
-        if error.is_data() {
-            let field = if field == "." { String::new() } else { field };
-            Problem::invalid(&field, error.to_string())
-        } else {
-            Problem::malformed(format!("the body is not JSON: {error}"))
+    let value = match serde_path_to_error::deserialize(&mut deserializer) {
+        Ok(value) => value,
+        Err(error) => {
+            return match serde_json::from_slice(json) {
+                Ok(body) if nulls::is_at(&body, error.path()) => {
+                    nulls::read_as_omitted(&body).map_err(refused)
+                }
+                _ => Err(refused(error)),
+            };
         }
-    })?;
+    };
     deserializer.end().map_err(|error| Problem::malformed(format!("the body is not JSON: {error}")))?;
     Ok(value)
+}
+
+fn refused(error: serde_path_to_error::Error<serde_json::Error>) -> Problem {
+    let field = error.path().to_string();
+    let error = error.into_inner();
+    if error.is_data() {
+        Problem::invalid(if field == "." { "" } else { &field }, error.to_string())
+    } else {
+        Problem::malformed(format!("the body is not JSON: {error}"))
+    }
 }
 
 fn is_json(headers: &HeaderMap) -> bool {

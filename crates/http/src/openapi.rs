@@ -4,12 +4,20 @@
 #[cfg(feature = "check")]
 pub mod check;
 
-use utoipa::PartialSchema;
+use serde_json::Value;
+use utoipa::ToSchema;
 use utoipa::openapi::path::{Operation, PathItem};
-use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityScheme};
+use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
 use utoipa::openapi::{Components, Content, OpenApi, Ref, RefOr, Response};
 
 use crate::problem::Problem;
+use crate::problem::fields::RefusedSeat;
+
+/// The name of the only security scheme.
+const BEARER: &str = "bearer";
+const CREDENTIALS: &str = "Each route lists the roles that may call it. `visitor`: the visitor's secret, 32 random \
+    bytes as 43 characters of base64url. `pass`: the pass of a visitor who is inside, for the opening in the path. \
+    `merchant`: a merchant's API key. `operator`: an operator key, or a staff key whose role has the permission.";
 
 /// A status with what it means.
 pub type Said = (&'static str, &'static str);
@@ -28,20 +36,42 @@ pub struct Common {
 /// Completes what the routes say of themselves.
 pub fn complete(openapi: &mut OpenApi, common: &Common) {
     let components = openapi.components.get_or_insert_with(Components::new);
-    components.schemas.insert("Problem".to_owned(), Problem::schema());
-    for (name, description) in [
-        ("visitor", "The visitor's secret: 32 random bytes as 43 characters of base64url"),
-        ("operator", "A staff API key: an operator key, or one whose role has the permission"),
-        ("merchant", "A merchant's API key"),
-        ("pass", "The pass of a visitor who is inside, for the opening in the path"),
-    ] {
-        let mut http = Http::new(HttpAuthScheme::Bearer);
-        http.description = Some(description.to_owned());
-        components.security_schemes.insert(name.to_owned(), RefOr::T(SecurityScheme::Http(http)));
-    }
+    register::<Problem>(components);
+    register::<RefusedSeat>(components);
+    let mut bearer = Http::new(HttpAuthScheme::Bearer);
+    bearer.description = Some(CREDENTIALS.to_owned());
+    components.security_schemes.insert(BEARER.to_owned(), RefOr::T(SecurityScheme::Http(bearer)));
     for operation in openapi.paths.paths.values_mut().flat_map(operations) {
         add_problems(operation, common);
         show_answers(operation);
+        operation.security.iter_mut().flatten().for_each(as_bearer_role);
+    }
+}
+
+/// Adds the schema of `T` and those that it refers to.
+pub fn register<T: ToSchema>(components: &mut Components) -> Ref {
+    let mut schemas = vec![(T::name().into_owned(), T::schema())];
+    T::schemas(&mut schemas);
+    components.schemas.extend(schemas);
+    Ref::from_schema_name(T::name())
+}
+
+/// Like [`OpenApi::merge`], which drops the webhooks of `other`.
+pub fn merge(openapi: &mut OpenApi, mut other: OpenApi) {
+    if let Some(webhooks) = other.webhooks.take() {
+        openapi.webhooks.get_or_insert_default().merge(webhooks);
+    }
+    openapi.merge(other);
+}
+
+/// Routes name each caller as a scheme. The document has one scheme with the callers as its roles, because a
+/// generated client's `setBearerToken` sets the token of only one scheme.
+fn as_bearer_role(requirement: &mut SecurityRequirement) {
+    // A requirement reveals its names only when serialised.
+    if let Ok(Value::Object(callers)) = serde_json::to_value(&*requirement)
+        && !callers.is_empty()
+    {
+        *requirement = SecurityRequirement::new(BEARER, callers.keys());
     }
 }
 

@@ -1,5 +1,7 @@
 //! Errors as RFC 9457 problem documents.
 
+pub(crate) mod fields;
+
 use std::time::Duration;
 
 use axum::body::Body;
@@ -7,6 +9,8 @@ use axum::http::{HeaderValue, Response, StatusCode, header};
 use axum::response::IntoResponse;
 use serde::Serialize;
 use serde_json::{Map, Value};
+
+use fields::ProblemFields;
 
 /// What every problem's `type` begins with; its stable kind follows.
 pub const TYPE_PREFIX: &str = "urn:usher:problem:";
@@ -38,9 +42,9 @@ pub struct Problem {
     /// Seconds to wait before retrying; the same as the `Retry-After` header.
     #[serde(skip_serializing_if = "Option::is_none")]
     retry_after_s: Option<u64>,
-    /// Machine-readable details, depending on the problem type.
+    // No doc comment: it would wrap the inlined schema in another `allOf`.
     #[serde(flatten)]
-    #[schema(value_type = Object)]
+    #[schema(inline, value_type = ProblemFields)]
     facts: Map<String, Value>,
     #[serde(skip)]
     fault: Option<Fault>,

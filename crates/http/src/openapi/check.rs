@@ -78,8 +78,9 @@ impl ApiSpec {
         let content = said["content"].get(answered.media_type).ok_or("the media type is not announced")?;
         if answered.status >= 400 {
             let kind = answered.body["type"].as_str().unwrap_or_default().trim_start_matches(TYPE_PREFIX);
-            let announced = description.contains(&format!("`{kind}`"));
-            return if announced { Ok(()) } else { Err(format!("`{description}` is no `{kind}`")) };
+            if !description.contains(&format!("`{kind}`")) {
+                return Err(format!("`{description}` is no `{kind}`"));
+            }
         }
         if !answered.media_type.ends_with("json") {
             return Ok(());
@@ -179,7 +180,9 @@ mod tests {
                 "paths": {"/v1/things/{thing}": {"get": {"responses": {
                     "200": {"description": "", "content": {"application/json": {"schema": {"$ref": "#/s/Thing"}}}},
                     "304": {"description": "Not modified"},
-                    "404": {"description": "Problem `not-found`", "content": {"application/problem+json": {}}},
+                    "404": {"description": "Problem `not-found`", "content": {"application/problem+json": {
+                        "schema": {"type": "object", "properties": {"type": {"type": "string"}}},
+                    }}},
                 }}}},
                 "s": {"Thing": {"type": "object", "required": ["at", "parts"], "properties": {
                     "at": {"type": ["string", "null"], "format": "date-time"},
@@ -230,5 +233,7 @@ mod tests {
         assert!(get(418, "", &Value::Null).unwrap_err().starts_with("the status"));
         let problem = json!({"type": "urn:usher:problem:gone"});
         assert!(get(404, "application/problem+json", &problem).unwrap_err().contains("is no `gone`"));
+        let problem = json!({"type": "urn:usher:problem:not-found", "more": 1});
+        assert!(get(404, "application/problem+json", &problem).unwrap_err().starts_with("body:"));
     }
 }

@@ -1,0 +1,290 @@
+//! The `webhooks` section of the OpenAPI document.
+//!
+//! Each type has a schema of its own and no discriminator, so a generated client can read `WebhookEvent` to skip
+//! the types that it does not know.
+
+#![allow(dead_code, reason = "never constructed; examples/java compares every type with what is sent")]
+
+use std::collections::BTreeMap;
+
+use usher_events::plan::{Money, SeatLabel};
+use usher_events::prices::Prices;
+use usher_http::openapi::register;
+use usher_projector::webhooks::Kind;
+use utoipa::ToSchema;
+use utoipa::openapi::path::{OperationBuilder, ParameterBuilder, ParameterIn};
+use utoipa::openapi::request_body::RequestBodyBuilder;
+use utoipa::openapi::schema::AllOfBuilder;
+use utoipa::openapi::{
+    Components, Content, HttpMethod, ObjectBuilder, OpenApi, PathItem, Paths, Ref, Required, Response, Type,
+};
+use uuid::Uuid;
+
+/// The CloudEvents attributes of every webhook.
+#[derive(ToSchema)]
+struct WebhookEvent {
+    #[schema(example = "1.0")]
+    specversion: String,
+    /// The same for every delivery attempt, and never reused. Deduplicate by it.
+    #[schema(example = "concert-1042-0-9f31c2aa")]
+    id: String,
+    #[schema(example = "/v1/openings/concert")]
+    source: String,
+    /// Determines the schema of `data`. Ignore types that you do not know.
+    #[schema(example = "booking.confirmed")]
+    r#type: String,
+    /// `holds/`, `bookings/` or `showings/`, followed by the id.
+    #[schema(example = "bookings/528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10")]
+    subject: String,
+    #[schema(format = DateTime, example = "2026-03-01T11:02:00Z")]
+    time: String,
+    #[schema(example = "application/json")]
+    datacontenttype: String,
+    /// Increases within an opening when compared as a string.
+    #[schema(example = "00000000000000001042.0000")]
+    sequence: String,
+}
+
+/// The hold that a webhook is about.
+#[derive(ToSchema)]
+struct AboutHold {
+    opening: String,
+    /// The visitor's queue ticket.
+    ticket: String,
+    hold: Uuid,
+}
+
+/// The booking that a webhook is about.
+#[derive(ToSchema)]
+struct AboutBooking {
+    opening: String,
+    /// The visitor's queue ticket.
+    ticket: String,
+    booking: Uuid,
+}
+
+/// The hall of the seats in a webhook.
+#[derive(ToSchema)]
+struct AboutSeats {
+    showing: String,
+    /// The label, ticket type and price of each seat. Omitted if the views were unavailable.
+    places: Option<Vec<SeatLabel>>,
+}
+
+#[derive(ToSchema)]
+struct SeatsHeldData {
+    #[serde(flatten)]
+    hold: AboutHold,
+    #[serde(flatten)]
+    hall: AboutSeats,
+    seats: Vec<String>,
+    /// After a swap, the seats that were given up.
+    freed: Option<Vec<String>>,
+    #[schema(format = DateTime)]
+    expires_at: String,
+}
+
+#[derive(ToSchema)]
+struct HoldExtendedData {
+    #[serde(flatten)]
+    hold: AboutHold,
+    /// The new deadline. After a slow payment has ended, it can be earlier than before.
+    #[schema(format = DateTime)]
+    expires_at: String,
+}
+
+#[derive(ToSchema)]
+struct HoldEndedData {
+    #[serde(flatten)]
+    hold: AboutHold,
+    #[serde(flatten)]
+    hall: AboutSeats,
+    seats: Vec<String>,
+}
+
+#[derive(ToSchema)]
+struct BookingConfirmedData {
+    #[serde(flatten)]
+    booking: AboutBooking,
+    #[serde(flatten)]
+    hall: AboutSeats,
+    hold: Uuid,
+    seats: Vec<String>,
+    /// Human-readable booking reference.
+    #[schema(required = true)]
+    reference: Option<String>,
+    payment_reference: String,
+    /// Whether the payment arrived after the hold expired.
+    late: bool,
+    /// The total. Null if a price is unknown; omitted if the views were unavailable.
+    amount: Option<Money>,
+}
+
+#[derive(ToSchema)]
+struct BookingCancelledData {
+    #[serde(flatten)]
+    booking: AboutBooking,
+    #[serde(flatten)]
+    hall: AboutSeats,
+    /// The cancelled seats.
+    freed: Vec<String>,
+    /// The seats that are still booked.
+    remaining: Vec<String>,
+    payment_reference: String,
+    /// The refund's id; null if nothing was paid.
+    #[schema(required = true)]
+    refund: Option<String>,
+    /// The amount to refund. If `refund` is set and this is not, refund what you charged for `freed`.
+    amount: Option<Money>,
+}
+
+#[derive(ToSchema)]
+struct BookingMovedData {
+    #[serde(flatten)]
+    booking: AboutBooking,
+    #[serde(flatten)]
+    hall: AboutSeats,
+    /// All current seats.
+    seats: Vec<String>,
+    /// The seats that were given up.
+    left: Vec<String>,
+    /// The seats that replace them.
+    taken: Vec<String>,
+    payment_reference: String,
+}
+
+#[derive(ToSchema)]
+struct CodeReplacedData {
+    #[serde(flatten)]
+    booking: AboutBooking,
+    showing: String,
+    /// The new booking reference.
+    reference: String,
+    payment_reference: String,
+}
+
+#[derive(ToSchema)]
+struct RefundDueData {
+    #[serde(flatten)]
+    booking: AboutBooking,
+    hold: Uuid,
+    payment_reference: String,
+    /// The refund's id, as in the `refund-due` problem and the list of refunds.
+    refund: String,
+    /// seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats.
+    reason: String,
+    /// The amount to refund. If null or omitted, refund the whole payment.
+    amount: Option<Money>,
+    /// Omitted if the views were unavailable.
+    showing: Option<String>,
+    /// The seats that were paid for. Can be omitted if the views were unavailable.
+    seats: Option<Vec<String>>,
+    /// The label, ticket type and price of each seat. Omitted if the views were unavailable.
+    places: Option<Vec<SeatLabel>>,
+}
+
+#[derive(ToSchema)]
+struct RefundPaidData {
+    #[serde(flatten)]
+    booking: AboutBooking,
+    payment_reference: String,
+    /// The refund's id.
+    refund: String,
+}
+
+/// The showing after the change.
+#[derive(ToSchema)]
+struct ShowingChangedData {
+    opening: String,
+    showing: String,
+    title: String,
+    /// Translations of the title, by BCP 47 language tag.
+    titles: BTreeMap<String, String>,
+    #[schema(format = DateTime)]
+    starts_at: String,
+    #[schema(format = DateTime)]
+    ends_at: Option<String>,
+    time_zone: Option<String>,
+    cancelled: bool,
+    plan: String,
+    venue: Option<String>,
+    region: Option<String>,
+    /// Prices that override the plan's.
+    prices: Option<Prices>,
+}
+
+const KINDS: [Kind; 11] = [
+    Kind::SeatsHeld,
+    Kind::HoldExtended,
+    Kind::HoldReleased,
+    Kind::HoldExpired,
+    Kind::BookingConfirmed,
+    Kind::BookingCancelled,
+    Kind::BookingMoved,
+    Kind::CodeReplaced,
+    Kind::RefundDue,
+    Kind::RefundPaid,
+    Kind::ShowingChanged,
+];
+
+/// The summary of a type, and the schema of its `data`. A new type also belongs in [`KINDS`].
+fn summary_and_data(kind: Kind, components: &mut Components) -> (&'static str, Ref) {
+    match kind {
+        Kind::SeatsHeld => ("Seats were held or swapped", register::<SeatsHeldData>(components)),
+        Kind::HoldExtended => ("A hold has a new deadline", register::<HoldExtendedData>(components)),
+        Kind::HoldReleased => ("A hold was released", register::<HoldEndedData>(components)),
+        Kind::HoldExpired => ("A hold expired", register::<HoldEndedData>(components)),
+        Kind::BookingConfirmed => ("A hold was booked", register::<BookingConfirmedData>(components)),
+        Kind::BookingCancelled => {
+            ("Booked seats were cancelled", register::<BookingCancelledData>(components))
+        }
+        Kind::BookingMoved => ("A booking has other seats", register::<BookingMovedData>(components)),
+        Kind::CodeReplaced => ("A booking has a new door code", register::<CodeReplacedData>(components)),
+        Kind::RefundDue => ("A payment could not be booked", register::<RefundDueData>(components)),
+        Kind::RefundPaid => ("A refund was marked as paid", register::<RefundPaidData>(components)),
+        Kind::ShowingChanged => ("A showing was changed", register::<ShowingChangedData>(components)),
+    }
+}
+
+/// Adds every type of webhook to `openapi`.
+pub(in crate::roles) fn describe(openapi: &mut OpenApi) {
+    let components = openapi.components.get_or_insert_with(Components::new);
+    let mut webhooks = Paths::new();
+    for kind in KINDS {
+        let (summary, data) = summary_and_data(kind, components);
+        let content = Content::new(Some(register_event(kind, data, components)));
+        let body = RequestBodyBuilder::new().content("application/cloudevents+json", content);
+        let mut operation = OperationBuilder::new()
+            // Generators write one class per tag, and `webhooks` has the operator's routes.
+            .tag("webhook events")
+            .operation_id(Some(format!("on_{}", kind.name().replace('.', "_"))))
+            .summary(Some(summary))
+            .request_body(Some(body.required(Some(Required::True)).build()))
+            .response("2XX", Response::new("Delivered. After any other response, usher retries"));
+        for (name, description) in [
+            ("webhook-id", "The event's `id`"),
+            ("webhook-timestamp", "When this attempt was sent, in seconds since the Unix epoch"),
+            ("webhook-signature", "Signatures according to Standard Webhooks, separated by spaces"),
+        ] {
+            let header = ParameterBuilder::new().name(name).parameter_in(ParameterIn::Header);
+            let header = header.required(Required::True).description(Some(description));
+            operation =
+                operation.parameter(header.schema(Some(ObjectBuilder::new().schema_type(Type::String))));
+        }
+        webhooks.paths.insert(kind.name().to_owned(), PathItem::new(HttpMethod::Post, operation));
+    }
+    openapi.webhooks = Some(webhooks);
+}
+
+/// Adds the schema of a whole message, such as `RefundDueEvent` for `refund.due`.
+fn register_event(kind: Kind, data: Ref, components: &mut Components) -> Ref {
+    let capitalised = |word: &str| word[..1].to_uppercase() + &word[1..];
+    let name = kind.name().split(['.', '_']).map(capitalised).collect::<String>() + "Event";
+    let own = ObjectBuilder::new().property("data", data).required("data");
+    let event = AllOfBuilder::new()
+        .description(Some(format!("A webhook whose `type` is `{}`.", kind.name())))
+        .item(register::<WebhookEvent>(components))
+        .item(own);
+    components.schemas.insert(name.clone(), event.into());
+    Ref::from_schema_name(name)
+}
