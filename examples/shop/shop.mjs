@@ -1,148 +1,163 @@
 // @ts-check
-// A small shop that sells seats through usher: takes whoever holds seats, takes
-// their payment, books, and pays back. Copy it, put your payment provider where
-// `provider` is and your database where `orders` is. docs/shop.md walks through it.
+// A shop that sells seats through usher: its settings, routes and timers. usher's docs/shop.md explains the procedure.
 
-import { createHash } from "node:crypto";
-import { readFile } from "node:fs/promises";
-import { createServer } from "node:http";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Webhook } from "standardwebhooks";
+import { Refusal, fieldsOf, serve } from "./http.mjs";
+import { Orders } from "./orders.mjs";
+import { DISCOUNTS, amountsOf, format, totalOf } from "./prices.mjs";
+import { CARDS, Provider } from "./provider.mjs";
+import { REPORTING_MARGIN_MS, Settlement } from "./settlement.mjs";
+import { Usher, UsherError } from "./usher.mjs";
 
-const { USHER = "http://127.0.0.1:8080", MERCHANT_KEY = "", WEBHOOK_SECRET = "", PORT = "3000" } = process.env;
-/** How many digits of an amount are behind the point, by ISO 4217; else two.
- * @type {Record<string, number>} */
-const DIGITS = { KRW: 0, JPY: 0 };
+/** @typedef {import("./http.mjs").Incoming} Incoming */
 
-/**
- * @typedef {{opening: string, hold: string, payment: string, booking: string, seats: string[], amount: number,
- *   currency: string, reference: string, state: "open" | "paid" | "booked" | "declined" | "paid back"}} Order
- */
-/** By payment reference. @type {Map<string, Order>} */
-const orders = new Map();
-/** Webhooks that were handled: each may come twice. @type {Set<string>} */
-const handled = new Set();
+const { USHER = "http://127.0.0.1:8080", MERCHANT_KEY, WEBHOOK_SECRET, PORT = "3000", DATA_DIR = "data", RETRY_MS = "2000" } = process.env;
+const retryMs = Number(RETRY_MS);
+if (!MERCHANT_KEY || !WEBHOOK_SECRET || !(retryMs > 0)) {
+  console.error("Set MERCHANT_KEY and WEBHOOK_SECRET. RETRY_MS, if set, must be a positive number.");
+  process.exit(2);
+}
+/** The time that a customer has for a bank transfer. With the margin, it must fit the policy's `max_payment_s`. */
+const TRANSFER_MS = 3_600_000;
+const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const OPENING = /^[a-z0-9][a-z0-9-]{0,63}$/;
+const JWT = /^[\w-]+\.[\w-]+\.[\w-]+$/;
+const DISCOUNT = [...DISCOUNTS.keys()];
 
-/**
- * Asks usher; a passing fault is asked again, under the same ids.
- * @param {string} method
- * @param {string} path
- * @param {unknown} [body]
- * @param {string} [key]
- * @returns {Promise<{status: number, said: any}>}
- */
-async function usher(method, path, body, key = MERCHANT_KEY) {
-  const headers = { authorization: `Bearer ${key}`, "content-type": "application/json" };
-  for (let wait = 250; ; wait *= 2) {
-    const answer = await fetch(`${USHER}/v1/openings/${path}`, { method, headers, body: body === undefined ? undefined : JSON.stringify(body) }).catch(() => null);
-    if (answer && answer.status < 500) return { status: answer.status, said: await answer.json() };
-    if (wait > 30_000) throw new Error(`usher does not answer ${method} ${path}`);
-    await new Promise((done) => setTimeout(done, wait));
-  }
+const orders = new Orders(join(DATA_DIR, "orders.db"));
+const provider = new Provider(join(DATA_DIR, "provider.db"));
+const usher = new Usher(USHER, MERCHANT_KEY);
+const settlement = new Settlement(orders, usher, provider);
+const webhook = new Webhook(WEBHOOK_SECRET);
+const page = readFileSync(new URL("shop.html", import.meta.url));
+
+/** @param {string} reference */
+function orderOf(reference) {
+  const order = orders.get(reference);
+  if (!order) throw new Refusal(404, "There is no such order");
+  return order;
 }
 
-// --- the payment provider, played by itself --------------------------------------
+/**
+ * Locks the hold's seats and quotes their price. Seats and prices come from usher, never from the browser.
+ * @param {Incoming} request
+ */
+async function checkout(request) {
+  const { pass, discount, ...ids } = fieldsOf(request, { opening: OPENING, hold: UUID, payment: UUID, pass: JWT, discount: DISCOUNT });
+  const hold = await usher.startPayment(ids, pass).catch((error) => {
+    throw error instanceof UsherError && error.status < 500 ? new Refusal(error.status, error.problem.title ?? "Refused") : error;
+  });
+  if (hold.state !== "live" || !hold.paying) throw new Refusal(409, "This payment is over");
+  const items = hold.places.map(({ seat, zone, row, number, row_label, seat_label, ticket_type, price }) => {
+    if (!price) throw new Refusal(409, "A seat has no price");
+    const name = [zone, row_label ?? (row && `row ${row}`), seat_label ?? `seat ${number}`, ticket_type].filter(Boolean).join(", ");
+    return { seat, name, price };
+  });
+  const order = orders.create({ ...ids, items, paid: amountsOf(items, "") });
+  const sum = format(totalOf(order.state === "open" ? amountsOf(order.items, discount) : order.paid));
+  return { ...progressOf(order), sum, names: order.items.map(({ name }) => name), expires_at: hold.expires_at };
+}
 
-const provider = {
-  /** Calls back when the bank has said yes or no: at once, late, or twice. */
-  charge(/** @type {Order} */ order, /** @type {string} */ card) {
-    const times = card === "twice" ? 2 : 1;
-    const wait = card === "slow" ? 8_000 : 0;
-    for (let i = 0; i < times; i += 1) setTimeout(() => settled(order, card !== "declined"), wait);
-  },
-  refund(/** @type {Order} */ order) {
-    order.state = "paid back";
+/**
+ * Fixes the amounts and starts the charge. A second request for the order changes nothing.
+ * @param {Incoming} request
+ */
+async function pay(request) {
+  const { reference, card, discount } = fieldsOf(request, { reference: UUID, card: CARDS, discount: DISCOUNT });
+  const order = orderOf(reference);
+  if (order.state === "open") {
+    // A slow payment needs its own id: usher's page has used `order.payment` without a deadline.
+    const payBy = new Date(Date.now() + TRANSFER_MS + REPORTING_MARGIN_MS).toISOString();
+    const slow = card === "transfer" ? { payment: randomUUID(), pay_by: payBy } : undefined;
+    orders.update(order, { state: slow ? "reserving" : "charging", card, slow, paid: amountsOf(order.items, discount) });
+  }
+  await settlement.advance(order);
+  const advanced = orderOf(reference);
+  if (advanced.state === "open") throw new Refusal(409, "These seats cannot be kept for a bank transfer");
+  // The visitor must not leave without the transfer's details.
+  if (advanced.slow && ["reserving", "charging"].includes(advanced.state)) throw new Refusal(503, "Try again in a moment");
+  return progressOf(advanced);
+}
+
+/**
+ * What the visitor may know of an order. At `back`, usher's page waits for the booking.
+ * @param {import("./orders.mjs").Order} order
+ */
+function progressOf({ reference, opening, state, slow }) {
+  const result = state === "ending" || state === "declined" ? "#payment=declined" : "";
+  const transferBy = slow && state === "pending" ? new Date(Date.parse(slow.pay_by) - REPORTING_MARGIN_MS) : null;
+  return { reference, state, back: `${USHER}/openings/${opening}${result}`, transfer_by: transferBy };
+}
+
+/**
+ * The callback only names a charge. Its outcome is fetched from the provider, so a forged or repeated one has no effect.
+ * @param {Incoming} request
+ */
+function providerCallback(request) {
+  const order = orders.ofCharge(fieldsOf(request, { charge: /^[\w-]{1,255}$/ }).charge);
+  if (order) void settlement.advance(order);
+}
+
+/**
+ * Stores the refund before responding, and pays it afterwards: a slow response would delay the opening's next webhook.
+ * @param {Incoming} request
+ */
+function usherWebhook({ text, headers }) {
+  let event;
+  try {
+    event = /** @type {{type: string, data: {opening: string, booking: string, refund?: string | null}}} */ (webhook.verify(text, headers));
+  } catch {
+    throw new Refusal(401, "Invalid signature");
+  }
+  if (event.type !== "refund.due" && event.type !== "booking.cancelled") return;
+  const { opening, booking, refund } = event.data;
+  const order = refund && settlement.noteRefund(opening, { booking, refund });
+  if (order) void settlement.advance(order);
+}
+
+/** These routes have no authentication. Remove them, or put your staff login in front. */
+const demonstration = {
+  "GET /orders": () => orders.all().map((order) => {
+    const [total, refunds] = [totalOf(order.paid), orders.refundsOf(order)];
+    const refunded = refunds.reduce((sum, { amount }) => sum + (amount ?? 0), 0);
+    const state = refunded > 0 && refunded === total.amount ? "paid back" : order.state;
+    return Object.assign(order, total, { state, seats: Object.keys(order.paid), refunded, refunds });
+  }),
+  "POST /bank": (/** @type {Incoming} */ request) => {
+    const { reference, transfer } = fieldsOf(request, { reference: UUID, transfer: ["arrives", "fails"] });
+    const { charge } = orderOf(reference);
+    if (!charge) throw new Refusal(409, "No transfer is expected");
+    provider.settleTransfer(charge, transfer === "arrives");
   },
 };
 
-/** What the provider says of a payment. */
-async function settled(/** @type {Order} */ order, /** @type {boolean} */ paid) {
-  const { opening, hold, payment, booking, seats, reference } = order;
-  if (!paid) {
-    order.state = "declined";
-    // The visitor may choose other seats again.
-    await usher("DELETE", `${opening}/holds/${hold}/payments/${payment}`);
-    return;
+/**
+ * @param {number} intervalMs
+ * @param {() => Promise<void>} task
+ */
+async function every(intervalMs, task) {
+  for (;;) {
+    await task().catch(console.error);
+    await sleep(intervalMs);
   }
-  if (order.state === "open") order.state = "paid";
-  // The same booking twice is one booking.
-  const { status, said } = await usher("PUT", `${opening}/bookings/${booking}`, { hold, payment_reference: reference, seats });
-  if (status === 200 || status === 201) {
-    // The provider may say it again after it was paid back.
-    if (order.state !== "paid back") order.state = "booked";
-  } else payBack(order, said.reason ?? said.type);
 }
 
-/** Once, however often somebody says that it is due. */
-function payBack(/** @type {Order | undefined} */ order, /** @type {string} */ why) {
-  if (!order || order.state === "paid back") return;
-  console.log(`paying back ${order.reference}: ${why}`);
-  provider.refund(order);
-}
-
-// --- what the visitor's page asks for ----------------------------------------------
-
-/** The seats and what they cost. The visitor's pass shows whose hold it is, and
- * from now on it keeps its seats.
- * @param {{opening: string, hold: string, payment: string, pass: string}} asked */
-async function checkout({ opening, hold, payment, pass }) {
-  const begun = await usher("PUT", `${opening}/holds/${hold}/payments/${payment}`, {}, pass);
-  if (begun.status > 201) return begun;
-  const { said: { places } } = await usher("GET", `${opening}/holds/${hold}?after=${begun.said.as_of}`);
-  /** @typedef {{zone: string, row: string, number: string, row_label?: string, seat_label?: string, price: {amount: number, currency: string} | null}} Place */
-  const currency = places[0].price?.currency ?? "EUR";
-  const amount = places.reduce((/** @type {number} */ sum, /** @type {Place} */ { price }) => sum + (price?.amount ?? 0), 0);
-  const reference = `order ${payment}`;
-  // Made from the payment: who reloads the page pays once.
-  const id = createHash("sha256").update(payment).digest("hex");
-  const booking = `${id.slice(0, 8)}-${id.slice(8, 12)}-4${id.slice(13, 16)}-8${id.slice(17, 20)}-${id.slice(20, 32)}`;
-  const order = { opening, hold, payment, booking, seats: begun.said.seats, amount, currency, reference, state: /** @type {const} */ ("open") };
-  if (!orders.has(reference)) orders.set(reference, order);
-  const sum = new Intl.NumberFormat("en", { style: "currency", currency }).format(amount / 10 ** (DIGITS[currency] ?? 2));
-  const names = places.map((/** @type {Place} */ { zone, row, number, row_label: rowLabel, seat_label: seatLabel }) => (
-    [zone, rowLabel ?? (row && `row ${row}`), seatLabel ?? `seat ${number}`].filter(Boolean).join(", ")));
-  return { status: 200, said: { reference, sum, names, expires_at: begun.said.expires_at } };
-}
-
-/** Takes the payment, and says where the visitor goes on: usher's page waits for the booking.
- * @param {{reference: string, card: string}} asked */
-function pay({ reference, card }) {
-  const order = orders.get(reference);
-  if (!order) return { status: 404, said: { title: "There is no such order" } };
-  provider.charge(order, card);
-  const ended = card === "declined" ? "#payment=declined" : "";
-  return { status: 200, said: { back: `${USHER}/openings/${order.opening}${ended}` } };
-}
-
-/** What usher tells: a payment that came too late, or a booking that was cancelled. */
-function told(/** @type {string} */ body, /** @type {any} */ headers) {
-  const event = /** @type {any} */ (new Webhook(WEBHOOK_SECRET).verify(body, headers));
-  if (handled.has(event.id)) return;
-  if (["refund.due", "booking.cancelled"].includes(event.type)) payBack(orders.get(event.data.payment_reference), event.type);
-  handled.add(event.id);
-}
-
-// --- the server -----------------------------------------------------------------------
-
-const page = await readFile(new URL("shop.html", import.meta.url));
-
-createServer(async (asked, answer) => {
-  const json = (/** @type {{status: number, said: unknown}} */ { status, said }) => answer.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(said));
-  try {
-    const route = `${asked.method} ${new URL(asked.url ?? "/", "http://shop").pathname}`;
-    if (route === "GET /pay") return answer.writeHead(200, { "content-type": "text/html; charset=utf-8", "referrer-policy": "no-referrer" }).end(page);
-    // For staff: put your own login in front.
-    if (route === "GET /orders") return json({ status: 200, said: [...orders.values()] });
-    let body = "";
-    for await (const part of asked) if ((body += part).length > 65_536) return json({ status: 413, said: { title: "Too long" } });
-    if (route === "POST /checkout") return json(await checkout(JSON.parse(body)));
-    if (route === "POST /pay") return json(pay(JSON.parse(body)));
-    if (route === "POST /usher") {
-      told(body, asked.headers);
-      return answer.writeHead(204).end();
-    }
-    return json({ status: 404, said: { title: "There is no such page" } });
-  } catch (fault) {
-    console.error(fault);
-    return json({ status: 400, said: { title: "That did not work" } });
-  }
-}).listen(Number(PORT), "127.0.0.1", () => console.log(`the shop is open at http://127.0.0.1:${PORT}`));
+const server = serve({
+  "GET /pay": () => page,
+  "POST /checkout": checkout,
+  "POST /pay": pay,
+  "POST /provider": providerCallback,
+  "POST /usher": usherWebhook,
+  ...demonstration,
+});
+await once(server.listen(Number(PORT), "127.0.0.1"), "listening");
+const site = `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
+console.log(`the shop is open at ${site}`);
+void every(retryMs, () => settlement.retry());
+void every(retryMs * 15, () => settlement.reconcile());
+void every(250, () => provider.sendCallbacks(`${site}/provider`));

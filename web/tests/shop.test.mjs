@@ -1,50 +1,45 @@
 // The shop of examples/shop beside a real usher, in a real browser.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { twoHalls } from "./halls.mjs";
-import { DESKTOP, MERCHANT_KEY, PATIENCE_MS, PHONE, Service, done, freePort, launch, looksWell, open, scene, visitor } from "./service.mjs";
+import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
+import { Relay, kill, receiverAt, startShop, until } from "./shop-rig.mjs";
 
-const SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
-
+const directory = mkdtempSync(join(tmpdir(), "usher-shop-"));
+const site = new Relay();
 let service;
 let browser;
 let shop;
 before(async () => {
-  const port = await freePort();
-  const site = `http://127.0.0.1:${port}`;
+  await site.listen();
   service = await Service.start({
-    USHER_PAGES__PAYMENT_URL: `${site}/pay?opening={opening}&hold={hold}&payment={payment}`,
-    USHER_WEBHOOKS__RECEIVERS: `[{name = "shop", url = "${site}/usher", secrets = ["${SECRET}"]}]`,
+    USHER_PAGES__PAYMENT_URL: `${site.base}/pay?opening={opening}&hold={hold}&payment={payment}`,
+    USHER_WEBHOOKS__RECEIVERS: receiverAt(site.base),
   });
-  const env = { PATH: process.env.PATH, USHER: service.base, MERCHANT_KEY, WEBHOOK_SECRET: SECRET, PORT: String(port) };
-  const child = spawn(process.execPath, [new URL("../../examples/shop/shop.mjs", import.meta.url).pathname], { env, stdio: ["ignore", "pipe", "inherit"] });
-  await new Promise((opened, failed) => {
-    child.stdout.once("data", opened);
-    child.once("exit", (code) => failed(new Error(`the shop ended with ${code}`)));
-  });
-  shop = { site, child };
+  shop = await startShop(directory, service.base);
+  site.target = shop.base;
   browser = await launch();
 });
 after(async () => {
   await browser?.close();
-  shop?.child.removeAllListeners("exit");
-  shop?.child.kill();
+  await kill(shop);
   await service?.stop();
+  site.close();
+  rmSync(directory, { recursive: true });
 });
 
-/** What the shop knows of the payment for a hold, once it is so. */
-async function order(opening, state) {
-  for (const give = Date.now() + PATIENCE_MS; ;) {
-    const orders = await (await fetch(`${shop.site}/orders`)).json();
-    const found = orders.filter((each) => each.opening === opening).at(-1);
-    if (found?.state === state) return found;
-    if (Date.now() > give) assert.equal(found?.state, state);
-    await new Promise((waited) => setTimeout(waited, 50));
-  }
-}
+/** The opening's latest order, once it is in `state`. */
+const order = (opening, state) => until(async () => {
+  const orders = await (await fetch(`${shop.base}/orders`)).json();
+  const found = orders.findLast((each) => each.opening === opening);
+  assert.equal(found?.state, state);
+  return found;
+});
 
 /** Keeps a short hold alive while a slow browser gets to the shop: starts a
  * payment that the page is not told of. The returned function ends it. */
@@ -91,22 +86,28 @@ async function toThePayment(page) {
 
 const booking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.includes("G7"));
 
-test("from the lobby through the shop to a paid booking, and back through a refund", async () => {
-  const { opening, context, page } = await atTheShop(DESKTOP);
+test("from the lobby through the shop to a discounted booking by bank transfer, and back through a refund", async () => {
+  const { opening, context, page } = await atTheShop(DESKTOP, { max_payment_s: 86_400 });
   await page.waitForSelector("#held a.main");
   await looksWell(page, "shop-held");
   await toThePayment(page);
   assert.ok(!page.url().includes("pass="), "the pass does not stay in the address");
   assert.match(await page.textContent("#seats"), /row G, seat 7.*row G, seat 8/s);
   assert.match(await page.textContent("#sum"), /₩54,000/);
-  if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/shop-payment.png`, fullPage: true });
-  await page.click("[value=good]");
+  await page.fill("[name=code]", "fan10");
+  await page.click("#discount button");
+  await page.waitForSelector("#sum:text('₩48,600')");
+  await looksWell(page, "shop-payment");
+  await page.click("[value=transfer]");
+  await page.waitForSelector("#bank:not([hidden])");
+  await page.reload();
+  await page.click("[value=arrives]");
   await scene(page, "done");
   await booking(page);
   const paid = await order(opening, "booked");
 
   await service.operate("DELETE", `${opening}/bookings/${paid.booking}`, undefined, MERCHANT_KEY);
-  await order(opening, "paid back");
+  assert.equal((await order(opening, "paid back")).refunded, 48_600);
   await done(context);
 });
 
@@ -125,16 +126,14 @@ test("who comes back from a card that is declined has the seats still, and pays 
   await done(context);
 });
 
-test("a bank that is slower than the hold's time, and one that answers twice, lead to one booking", async () => {
-  for (const [card, policy] of [["slow", { hold_for_s: 5, late_payment_grace_s: 0 }], ["twice", {}]]) {
-    const { opening, context, page, endStandIn } = await atTheShop(DESKTOP, policy);
-    await toThePayment(page);
-    await endStandIn?.();
-    await page.click(`[value=${card}]`);
-    if (card === "slow") await page.waitForFunction(() => document.getElementById("headline")?.textContent === "We are checking your payment");
-    await booking(page);
-    const { seats } = await order(opening, "booked");
-    assert.deepEqual(seats, ["G7", "G8"]);
-    await done(context);
-  }
+test("a bank that is slower than the hold's time leads to a booking", async () => {
+  const { opening, context, page, endStandIn } = await atTheShop(DESKTOP, { hold_for_s: 5, late_payment_grace_s: 0 });
+  await toThePayment(page);
+  await endStandIn();
+  await page.click("[value=slow]");
+  await page.waitForFunction(() => document.getElementById("headline")?.textContent === "We are checking your payment");
+  await booking(page);
+  const { seats } = await order(opening, "booked");
+  assert.deepEqual(seats, ["G7", "G8"]);
+  await done(context);
 });

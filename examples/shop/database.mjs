@@ -1,0 +1,50 @@
+// @ts-check
+// An SQLite file whose writes are on disk when they return.
+
+import { mkdirSync } from "node:fs";
+import { dirname } from "node:path";
+import Sqlite from "libsql";
+
+/** @typedef {string | number | null} Value */
+
+export class Database {
+  #sqlite;
+  /** @type {Map<string, Sqlite.Statement>} */
+  #statements = new Map();
+
+  /**
+   * @param {string} file
+   * @param {string} schema
+   */
+  constructor(file, schema) {
+    mkdirSync(dirname(file), { recursive: true });
+    // SQLite uses the operating system's file locks, so a killed process leaves none behind.
+    this.#sqlite = new Sqlite(file, { timeout: 10_000 });
+    this.#sqlite.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; ${schema}`);
+  }
+
+  /**
+   * @param {string} sql
+   * @param {Value[]} values
+   * @returns {any[]}
+   */
+  all(sql, ...values) {
+    return this.#prepared(sql).all(values);
+  }
+
+  /**
+   * @param {string} sql
+   * @param {Value[]} values
+   * @returns {boolean} whether a row changed
+   */
+  run(sql, ...values) {
+    return this.#prepared(sql).run(values).changes > 0;
+  }
+
+  /** @param {string} sql */
+  #prepared(sql) {
+    const statement = this.#statements.get(sql) ?? this.#sqlite.prepare(sql);
+    this.#statements.set(sql, statement);
+    return statement;
+  }
+}

@@ -1,0 +1,67 @@
+// @ts-check
+// A minimal JSON server. Your web framework replaces this file.
+
+import { createServer } from "node:http";
+
+/** @typedef {{text: string, headers: Record<string, string>}} Incoming */
+/** Returns JSON, or a page as a Buffer. @typedef {(request: Incoming) => unknown} Handler */
+
+const MAX_BODY_BYTES = 1 << 20;
+
+/** An error whose message is shown to the client. */
+export class Refusal extends Error {
+  /**
+   * @param {number} status
+   * @param {string} title
+   */
+  constructor(status, title) {
+    super(title);
+    this.status = status;
+  }
+}
+
+/**
+ * Reads string fields from a JSON body. A missing field counts as empty.
+ * @template {string} Name
+ * @param {Incoming} request
+ * @param {Record<Name, RegExp | string[]>} rules A pattern, or the allowed values.
+ * @returns {Record<Name, string>}
+ */
+export function fieldsOf({ text }, rules) {
+  let body;
+  try {
+    body = JSON.parse(text);
+  } catch {
+    throw new Refusal(400, "The body is not JSON");
+  }
+  const entries = Object.entries(rules).map(([name, rule]) => {
+    const value = body?.[name] ?? "";
+    if (typeof value === "string" && (Array.isArray(rule) ? rule.includes(value) : rule.test(value))) return [name, value];
+    throw new Refusal(422, `Invalid ${name}`);
+  });
+  return Object.fromEntries(entries);
+}
+
+/** @param {Record<string, Handler>} routes By method and path, such as `GET /pay`. */
+export const serve = (routes) => createServer(async (request, response) => {
+  const send = (/** @type {number} */ status, /** @type {unknown} */ body) => {
+    const isPage = Buffer.isBuffer(body);
+    const type = isPage ? "text/html; charset=utf-8" : "application/json";
+    response.writeHead(status, { "content-type": type, "cache-control": "no-store", "referrer-policy": "no-referrer" });
+    response.end(isPage ? body : JSON.stringify(body ?? {}));
+  };
+  try {
+    const handler = routes[`${request.method} ${request.url?.split("?")[0]}`];
+    if (!handler) throw new Refusal(404, "There is no such page");
+    const chunks = [];
+    let size = 0;
+    for await (const chunk of request) if ((size += chunk.length) <= MAX_BODY_BYTES) chunks.push(chunk);
+    if (size > MAX_BODY_BYTES) throw new Refusal(413, "The body is too large");
+    const headers = /** @type {Record<string, string>} */ (request.headers);
+    send(200, await handler({ text: Buffer.concat(chunks).toString(), headers }));
+  } catch (error) {
+    if (error instanceof Refusal) return send(error.status, { title: error.message });
+    console.error(`${request.method} ${request.url}: ${error}`);
+    send(503, { title: "The shop is temporarily unavailable" });
+  }
+});

@@ -1,0 +1,180 @@
+// @ts-check
+// Moves the money: takes an order from the charge to its booking, and pays its refunds. Requests, callbacks, webhooks and
+// timers all call `advance`. Any error leaves the order at its current step, to be retried.
+
+import { totalOf } from "./prices.mjs";
+import { UsherError } from "./usher.mjs";
+
+/** @typedef {import("./orders.mjs").Order} Order */
+
+/** A transfer closes this long before the hold does, which leaves time to report a last-minute payment. */
+export const REPORTING_MARGIN_MS = 300_000;
+
+export class Settlement {
+  #orders;
+  #usher;
+  #provider;
+  /** The last queued run of each order. @type {Map<string, Promise<void>>} */
+  #runs = new Map();
+
+  /**
+   * @param {import("./orders.mjs").Orders} orders
+   * @param {import("./usher.mjs").Usher} usher
+   * @param {import("./provider.mjs").Provider} provider
+   */
+  constructor(orders, usher, provider) {
+    this.#orders = orders;
+    this.#usher = usher;
+    this.#provider = provider;
+  }
+
+  /**
+   * Takes every step that is possible now, one run per order at a time. Never rejects.
+   * @param {Order} order
+   */
+  advance({ reference }) {
+    const run = (this.#runs.get(reference) ?? Promise.resolve())
+      .then(() => this.#run(reference))
+      .catch((error) => console.error(`order ${reference}:`, error))
+      .finally(() => this.#runs.get(reference) === run && this.#runs.delete(reference));
+    this.#runs.set(reference, run);
+    return run;
+  }
+
+  /**
+   * Records a refund from a webhook or from the list. Refunds of other sellers, such as the box office, are theirs to pay.
+   * @param {string} opening
+   * @param {{booking: string, refund: string}} due
+   * @returns {Order | undefined} the order to advance
+   */
+  noteRefund(opening, { booking, refund }) {
+    const order = this.#orders.ofBooking(opening, booking);
+    if (order) this.#orders.addRefund(order, refund);
+    return order;
+  }
+
+  /** Resumes what an error or a restart interrupted. */
+  async retry() {
+    for (const order of this.#orders.unfinished()) await this.advance(order);
+  }
+
+  /** Finds what a lost callback or webhook would have reported. */
+  async reconcile() {
+    for (const order of this.#orders.pending()) await this.advance(order);
+    for (const opening of this.#orders.openings()) {
+      try {
+        for await (const due of this.#usher.refunds(opening, { state: "due" })) this.noteRefund(opening, due);
+      } catch (error) {
+        console.error(`refunds of ${opening}: ${error}`);
+      }
+    }
+  }
+
+  /** @param {string} reference */
+  async #run(reference) {
+    const read = () => /** @type {Order} */ (this.#orders.get(reference));
+    try {
+      for (let order = read(), changes; (changes = await this.#step(order)); order = read()) this.#orders.update(order, changes);
+      for (const refund of this.#orders.refundsOf(read())) await this.#refund(read(), refund);
+      this.#orders.setProblem(reference, null);
+    } catch (error) {
+      if (this.#orders.setProblem(reference, String(error))) console.error(`order ${reference} will be retried: ${error}`);
+    }
+  }
+
+  /**
+   * @param {Order} order
+   * @returns {Promise<Pick<Order, "state"> & Partial<Order> | null>} null if there is nothing to do
+   */
+  async #step(order) {
+    switch (order.state) {
+      case "reserving":
+        return await this.#reserve(order) ? { state: "charging" } : { state: "open", slow: undefined };
+      case "charging": {
+        const total = totalOf(order.paid);
+        if (total.amount === 0) return { state: "paid" };
+        const expiresAt = order.slow && Date.parse(order.slow.pay_by) - REPORTING_MARGIN_MS;
+        const charge = await this.#provider.charge(order.reference, { ...total, card: String(order.card), expiresAt });
+        return { state: "pending", charge };
+      }
+      case "pending": {
+        const status = await this.#provider.status(String(order.charge));
+        return status === "pending" ? null : { state: status === "succeeded" ? "paid" : "ending" };
+      }
+      case "paid":
+        return { state: await this.#book(order) ? "booked" : "unbooked" };
+      case "ending":
+        if (order.slow) await this.#usher.endPayment(order, order.slow.payment);
+        await this.#usher.endPayment(order, order.payment);
+        return { state: "declined" };
+      default:
+        return null;
+    }
+  }
+
+  /**
+   * Keeps the seats until a slow payment's deadline. No money has been requested yet, so a refusal is harmless.
+   * @param {Order} order
+   */
+  async #reserve(order) {
+    try {
+      const hold = await this.#usher.startSlowPayment(order, /** @type {NonNullable<Order["slow"]>} */ (order.slow));
+      return hold.state === "live";
+    } catch (error) {
+      if (error instanceof UsherError && [409, 422].includes(error.status)) return false;
+      throw error;
+    }
+  }
+
+  /** @param {Order} order */
+  async #book(order) {
+    try {
+      await this.#usher.book(order);
+      return true;
+    } catch (error) {
+      if (!(error instanceof UsherError)) throw error;
+      if (error.kind === "refund-due" && error.problem.refund) {
+        this.#orders.addRefund(order, error.problem.refund);
+        return false;
+      }
+      // A free order is refused without a refund.
+      if (error.status === 409 && !order.charge) return false;
+      // No other error justifies a refund: an earlier attempt may have booked the seats.
+      throw error;
+    }
+  }
+
+  /**
+   * The only place that pays money back.
+   * @param {Order} order
+   * @param {import("./orders.mjs").Refund} refund
+   */
+  async #refund(order, { refund, state, amount }) {
+    if (state === "due") {
+      // A webhook can be days old. The list shows whether staff have paid the refund meanwhile.
+      const listed = await this.#listed(order, refund);
+      // Known for every booking that states `paid`.
+      if (!listed.amount) throw new Error(`refund ${refund} has no amount`);
+      amount = listed.amount.amount;
+      if (listed.state === "due") await this.#provider.refund(refund, String(order.charge), listed.amount.amount);
+      // Stored before usher is called, because usher may be down for longer than the provider remembers the key.
+      state = listed.state === "due" ? "sent" : "manual";
+      this.#orders.updateRefund({ refund, state, amount });
+    }
+    if (state === "sent") {
+      await this.#usher.markRefundPaid(order.opening, refund);
+      this.#orders.updateRefund({ refund, state: "marked", amount });
+    }
+  }
+
+  /**
+   * @param {Order} order
+   * @param {string} refund
+   */
+  async #listed({ opening, charge }, refund) {
+    for await (const listed of this.#usher.refunds(opening, { payment_reference: String(charge) })) {
+      if (listed.refund === refund) return listed;
+    }
+    throw new Error(`refund ${refund} is not listed yet`);
+  }
+}

@@ -1,0 +1,108 @@
+// @ts-check
+// The calls that the shop makes to usher. Each is idempotent.
+
+import { createClient } from "usher-client";
+
+/** @typedef {import("./orders.mjs").Order} Order */
+
+const TIMEOUT_MS = 15_000;
+const PAYMENT = "/v1/openings/{opening}/holds/{hold}/payments/{payment}";
+
+/** An error response of usher, or of a proxy in front of it. */
+export class UsherError extends Error {
+  /**
+   * @param {number} status
+   * @param {any} body
+   */
+  constructor(status, body) {
+    super(`usher: ${status} ${body?.detail ?? body?.title ?? ""}`.trim());
+    this.status = status;
+    /** The last part of the problem's type, such as `refund-due`. @type {string | undefined} */
+    this.kind = body?.type?.split(/[/:#]/).at(-1);
+    /** @type {{title?: string, refund?: string}} */
+    this.problem = this.kind ? body : {};
+  }
+}
+
+/**
+ * @template T
+ * @param {Promise<{data?: T, error?: unknown, response: Response}>} call
+ */
+async function dataOf(call) {
+  const { data, error, response } = await call;
+  if (!response.ok || !data) throw new UsherError(response.status, error);
+  return data;
+}
+
+export class Usher {
+  #baseUrl;
+  #merchant;
+
+  /**
+   * @param {string} baseUrl
+   * @param {string} merchantKey
+   */
+  constructor(baseUrl, merchantKey) {
+    this.#baseUrl = baseUrl;
+    // Replaces the client's own retries: the shop's also work across restarts.
+    const once = (/** @type {Request} */ request) => fetch(request, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    this.#merchant = createClient({ baseUrl, credential: merchantKey, fetch: once });
+  }
+
+  /**
+   * Sent with the visitor's pass, which proves that the hold is theirs. The merchant key would accept any hold.
+   * @param {Pick<Order, "opening" | "hold" | "payment">} path
+   * @param {string} pass
+   */
+  startPayment(path, pass) {
+    const visitor = createClient({ baseUrl: this.#baseUrl, credential: pass });
+    return dataOf(visitor.PUT(PAYMENT, { params: { path }, body: {}, signal: AbortSignal.timeout(TIMEOUT_MS) }));
+  }
+
+  /**
+   * @param {Order} order
+   * @param {NonNullable<Order["slow"]>} slow
+   */
+  startSlowPayment({ opening, hold }, { payment, pay_by }) {
+    return dataOf(this.#merchant.PUT(PAYMENT, { params: { path: { opening, hold, payment } }, body: { pay_by } }));
+  }
+
+  /**
+   * @param {Order} order
+   * @param {string} payment
+   */
+  endPayment({ opening, hold }, payment) {
+    return dataOf(this.#merchant.DELETE(PAYMENT, { params: { path: { opening, hold, payment } } }));
+  }
+
+  /** @param {Order} order */
+  book({ opening, booking, hold, charge, reference, paid }) {
+    const body = { hold, payment_reference: charge ?? reference, paid };
+    return dataOf(this.#merchant.PUT("/v1/openings/{opening}/bookings/{booking}", { params: { path: { opening, booking } }, body }));
+  }
+
+  /**
+   * @param {string} opening
+   * @param {{state: "due"} | {payment_reference: string}} filter
+   */
+  async *refunds(opening, filter) {
+    /** @type {string | undefined} */
+    let cursor;
+    do {
+      const query = { ...filter, cursor };
+      const page = await dataOf(this.#merchant.GET("/v1/openings/{opening}/refunds", { params: { path: { opening }, query } }));
+      // The route can also return CSV.
+      if (typeof page === "string") throw new Error("usher: the list is not JSON");
+      yield* page.refunds;
+      cursor = page.next ?? undefined;
+    } while (cursor);
+  }
+
+  /**
+   * @param {string} opening
+   * @param {string} refund
+   */
+  markRefundPaid(opening, refund) {
+    return dataOf(this.#merchant.PUT("/v1/openings/{opening}/refunds/{refund}/payment", { params: { path: { opening, refund } } }));
+  }
+}
