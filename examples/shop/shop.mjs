@@ -55,7 +55,7 @@ async function checkout(request) {
   if (hold.state !== "live" || !hold.paying) throw new Refusal(409, "This payment is over");
   const items = hold.places.map(({ seat, zone, row, number, row_label, seat_label, ticket_type, price }) => {
     if (!price) throw new Refusal(409, "A seat has no price");
-    const name = [zone, row_label ?? (row && `row ${row}`), seat_label ?? `seat ${number}`, ticket_type].filter(Boolean).join(", ");
+    const name = [zone, row_label ?? (row && `row ${row}`), seat_label ?? `seat ${number || seat}`, ticket_type].filter(Boolean).join(", ");
     return { seat, name, price };
   });
   const order = orders.create({ ...ids, items, paid: amountsOf(items, "") });
