@@ -1,7 +1,8 @@
 // @ts-check
 // The ways in which a showing changes: what each needs, what follows from it, and what is sent.
 
-import { changes, patchOf, timeField, titleFields } from "./edits.js";
+import { reprice } from "./change-prices.js";
+import { changes, patchOf, timeField, titleFields, venueFields } from "./edits.js";
 import { hallOf, small } from "./hall-drawing.js";
 import { field, html } from "./markup.js";
 import { planFiles } from "./plan-files.js";
@@ -19,6 +20,7 @@ import { uuid } from "../shared/digest.js";
  * @property {string} deed On its button
  * @property {(stake: Stake) => (string | false)[]} follows
  * @property {(stake: Stake) => Promise<object | null>} patch Null when somebody thinks again
+ * @property {() => [showing: string, patch: object][]} [others] The showings that change with it
  */
 
 /** A plan never changes, so the new one gets a name of its own.
@@ -45,8 +47,8 @@ const isSure = (kind, stake, yes) => ask({
 
 /** @param {Shell} shell @param {Stake["showing"]} showing @returns {Kind} */
 const correct = (shell, showing) => ({
-  name: say(["Correct it", "the title or the hall's name; bookings stay"], ["정정", "제목이나 상영관 이름만, 예매는 그대로"]),
-  fields: [...titleFields(showing), field(say("The hall's name", "상영관 이름"), html("input", { name: "hall", maxlength: 200 }), "wide")],
+  name: say(["Correct it", "the title, hall name or venue; bookings stay"], ["정정", "제목, 상영관 이름, 장소, 예매는 그대로"]),
+  fields: [...titleFields(showing), field(say("The hall's name", "상영관 이름"), html("input", { name: "hall", maxlength: 200 }), "wide"), ...venueFields()],
   deed: say("Correct it", "정정하기"),
   follows: (stake) => [say("Tickets and pages say the new name.", "티켓과 예매 페이지에 새 이름이 표시됩니다."), staying(stake)],
   async patch(stake) {
@@ -60,7 +62,7 @@ const correct = (shell, showing) => ({
 /** @param {Shell} shell @param {Stake["showing"]} showing @returns {Kind} */
 const postpone = (shell, { time_zone: zone }) => ({
   name: say(["Postpone it", "or correct its time; bookings stay"], ["연기", "또는 시각 정정, 예매는 그대로"]),
-  fields: [timeField(say("New time", "새 시각"), "starts_at", zone)],
+  fields: [timeField(say("New time", "새 시각"), "starts_at", zone), timeField(say("Ends, if known", "종료, 선택"), "ends_at", zone, false)],
   deed: say("Postpone it…", "연기하기…"),
   follows(stake) {
     const { starts_at: at } = changes(stake.form);
@@ -69,10 +71,11 @@ const postpone = (shell, { time_zone: zone }) => ({
       say(`Tickets and pages say ${then}, and the seats that are left go on selling.`,
         `티켓과 예매 페이지에 표시됩니다: ${then}. 잔여석은 계속 판매됩니다.`),
       Date.parse(at) < shell.now() && say("That time is in the past.", "이미 지난 시각입니다."),
+      Boolean(stake.showing.ends_at) && say("Unless you change it, the end moves with the start.", "종료 시각은 따로 고치지 않으면 시작 시각과 함께 옮겨집니다."),
       staying(stake),
       shopIsTold(shell, say("The shop is told. It writes to the buyers; we have no addresses.",
         "예매 사이트에 알립니다. 예매한 분에게는 예매 사이트가 연락합니다.")),
-      say("Nothing is paid back by itself. Cancel the booking of who can't come.",
+      say("Nothing is refunded automatically. Cancel the booking of who can't come.",
         "자동 환불은 없습니다. 못 오는 분의 예매는 따로 취소하세요."),
     ];
   },
@@ -84,7 +87,7 @@ const postpone = (shell, { time_zone: zone }) => ({
 
 /** @param {Shell} shell @returns {Kind} */
 const cancel = (shell) => ({
-  name: say(["Cancel it", "everybody gets the money back"], ["취소", "모두 환불"]),
+  name: say(["Cancel it", "every payment is refunded"], ["취소", "모두 환불"]),
   fields: [],
   deed: say("Cancel the showing…", "회차 취소…"),
   follows: ({ bookings, held, paid }) => [
@@ -92,7 +95,7 @@ const cancel = (shell) => ({
     held > 0 && say(`Who is choosing loses ${counted(held, "seat", "")}.`, `선택 중인 ${held}석이 풀립니다.`),
     say(`${counted(bookings, "booking", "")} will be cancelled. This can't be undone.`,
       `예매 ${bookings}건이 취소됩니다. 되돌릴 수 없습니다.`),
-    paid && say(`${paid} must go back, and is listed under refunds.`, `환불 대상이 됩니다: ${paid}.`),
+    paid && say(`Refunds of up to ${paid} become due.`, `결제된 금액은 환불 대상이 됩니다: 최대 ${paid}.`),
     shopIsTold(shell, say("The shop is told once for each booking.", "예매마다 한 번씩 예매 사이트에 알립니다.")),
   ],
   async patch(stake) { return await isSure(this, stake, say("Cancel the showing", "회차 취소")) ? { cancelled: true } : null; },
@@ -139,9 +142,10 @@ function replan(shell) {
   };
 }
 
-/** @param {Shell} shell @param {Stake["showing"]} showing @returns {Record<string, Kind>} */
-export const kindsOf = (shell, showing) => ({
+/** @param {Shell} shell @param {Stake["showing"]} showing @param {import("./fares.js").PriceList} prices Its plan's @returns {Record<string, Kind>} */
+export const kindsOf = (shell, showing, prices) => ({
   correct: correct(shell, showing),
+  prices: reprice(shell, showing, prices),
   postpone: postpone(shell, showing),
   ...(showing.cancelled ? { reopen: reopen() } : { cancel: cancel(shell) }),
   plan: replan(shell),

@@ -2,6 +2,7 @@
 // What will happen to a showing, and to whom, before it does?
 
 import { kindsOf } from "./change-kinds.js";
+import { Refused, explained } from "./desk.js";
 import { show, titlesOf } from "./edits.js";
 import { form, html, redraw } from "./markup.js";
 import { reasonField } from "./question.js";
@@ -11,8 +12,9 @@ import { moment, say, sums, titled } from "./say.js";
 export async function mount(section, shell) {
   const first = shell.showings.find(({ showing }) => showing === shell.asked.get("showing"));
   if (!first) return section.append(html("h2", {}, say("There is no such showing.", "없는 회차입니다.")));
-  const { showing: id, plan, cancelled } = first;
-  const [kinds, hall] = [kindsOf(shell, first), await shell.hall(plan)];
+  const { showing: id, plan, cancelled, prices: own } = first;
+  const { hall, prices } = await shell.plan(plan);
+  const kinds = kindsOf(shell, first, prices);
   let kind = kinds.correct;
   const [title, fields, follows, reason] = [html("h2"), html("div", { class: "fields" }, kind.fields),
     html("ul", { class: "follows" }), reasonField()];
@@ -35,8 +37,10 @@ export async function mount(section, shell) {
   function refresh() {
     const stake = stakeBy(shell.watch.sales);
     const { showing } = stake;
-    if (showing.cancelled !== cancelled || showing.plan !== plan) return void shell.mount();
-    show(fields, { ...titlesOf(showing), starts_at: showing.starts_at, hall: hall.name });
+    // Prices are sent whole, so a form with old ones would undo a colleague's change.
+    const isRepriced = JSON.stringify(showing.prices) !== JSON.stringify(own);
+    if (showing.cancelled !== cancelled || showing.plan !== plan || isRepriced) return void shell.mount();
+    show(fields, { ends_at: null, venue: null, region: null, ...showing, ...titlesOf(showing), hall: hall.name });
     redraw(title, `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`, cancelled && say(": cancelled", ": 취소됨"));
     redraw(follows, kind.follows(stake).map((line) => line && html("li", {}, line)));
     redraw(deed, kind.deed);
@@ -46,8 +50,21 @@ export async function mount(section, shell) {
     const patch = await kind.patch(stakeBy(await shell.fresh("/sales")));
     if (!patch) return;
     if (Object.keys(patch).length === 0) return shell.tell(say("Nothing was changed.", "변경된 내용이 없습니다."), true);
-    const done = say("The showing is changed.", "회차를 변경했습니다.");
-    if (await shell.send(done, "PATCH", `/showings/${id}`, patch, reason.input.value)) reason.input.value = "";
+    const patches = [...kind.others?.() ?? [], /** @type {const} */ ([id, patch])];
+    let count = 0;
+    try {
+      for (const [showing, body] of patches) {
+        await shell.command("PATCH", `/showings/${showing}`, body, reason.input.value);
+        count += 1;
+      }
+      reason.input.value = "";
+      shell.tell(count > 1 ? say(`${count} showings are changed.`, `${count}개 회차를 변경했습니다.`) : say("The showing is changed.", "회차를 변경했습니다."));
+    } catch (fault) {
+      if (count === 0 || !(fault instanceof Refused)) throw fault;
+      const part = say(`Only ${count} of ${patches.length} showings were changed.`, `${patches.length}개 회차 중 ${count}개만 변경되었습니다.`);
+      shell.tell(`${part} ${explained(fault)}`, true);
+    }
+    void shell.refresh();
   }
 
   section.append(changed, html("div", {}, html("h2", {}, say("When you press, this happens", "누르면 이렇게 됩니다")), follows,

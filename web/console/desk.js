@@ -1,6 +1,7 @@
 // @ts-check
 // The requests of staff. The key is never in a URL, and never on the page.
 
+import { inKorean } from "./problems.js";
 import { say } from "./say.js";
 import { uuid } from "../shared/digest.js";
 import { within } from "../shared/session.js";
@@ -26,8 +27,8 @@ export function explained({ status, document }) {
     return say("This key is not known, or may not do this.", "알 수 없는 키이거나 권한이 없습니다.");
   }
   const cause = [document.title, document.detail].filter(Boolean).join(": ");
-  if (status === 0 || status >= 500) return `${say("The service does not answer.", "서비스가 응답하지 않습니다.")} ${cause}`.trim();
-  return say("", "처리되지 않았습니다. ") + (cause || `HTTP ${status}`);
+  if (status === 0 || status >= 500) return say(`The service does not answer. ${cause}`.trim(), "서비스가 응답하지 않습니다.");
+  return say(cause || `HTTP ${status}`, inKorean(document));
 }
 
 /** For `catch`, where the rest goes on without an answer. @param {unknown} fault */

@@ -42,7 +42,7 @@ export function showDock(shell) {
   redraw(byId("dock"),
     html("p", { class: "more" }, state === "paused"
       ? two(resume, say(["Go on", "let people in"], ["다시 시작", "다시 입장시키기"]), { name: "pause" })
-      : two(pause, say(["Pause", "let nobody in"], ["멈춤", "아무도 들이지 않기"]), { name: "pause", disabled: state !== "open" })),
+      : two(pause, say(["Pause", "let nobody in"], ["입장 일시 중지", "새 입장 없음"]), { name: "pause", disabled: state !== "open" })),
     html("div", { class: "timeline" }, timeline(shell)),
     html("p", { class: "more" },
       two(message, [say("Message…", "안내…"), shown ? say("one is shown", "표시 중") : say("to all who wait", "기다리는 모두에게")],

@@ -1,12 +1,15 @@
 // @ts-check
 // What a ticket's code says, and whether usher signed it, without a network.
 
-/** @typedef {{opening: string, showing: string, reference: string, seats: string[]}} Coded */
+/** @typedef {{opening: string, showing: string, reference: string, seats: string[], count?: number}} Coded `seats` are labels; with `count`, only the first */
 
 /** @param {string} part */
 const bytes = (part) => Uint8Array.from(atob(part.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
 /** @param {string} part */
 const parsed = (part) => JSON.parse(new TextDecoder().decode(bytes(part)));
+
+/** A scanner gives a code, and a shop's e-mail a link that ends in one. @param {string} text */
+export const codeIn = (text) => text.replace(/^.*#ticket=/, "");
 
 /** Null where it is no code of a booking, or a forged one. `signed` is false where this browser
  * cannot tell: then the code is worth as much as a reference that is typed.

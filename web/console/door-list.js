@@ -1,8 +1,11 @@
 // @ts-check
 // The guests of a showing, to tick off on paper.
 
+import { seatsIn } from "./arrivals.js";
+import { typeCounts } from "./fares.js";
 import { button, html, table } from "./markup.js";
 import { counted, moment, placeNames, say, titled } from "./say.js";
+import { byPosition } from "./seat-order.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 
@@ -33,19 +36,25 @@ export const doorListLinks = (shell, showing) => [["seat", say("by seat", "좌�
  */
 export async function doorList(shell, showing, bySeat) {
   const bookings = await allBookings(shell.desk, shell.opening, { showing: showing.showing, state: "booked" });
-  const manyZones = new Set(bookings.flatMap(({ places }) => places).map(({ zone }) => zone)).size > 1;
+  const all = bookings.flatMap(({ places }) => places);
+  const [manyZones, types] = [new Set(all.map(({ zone }) => zone)).size > 1, await shell.ticketTypes({ showing: showing.showing, places: all })];
+  const hasTypes = all.some((place) => place.ticket_type);
   const name = (/** @type {any} */ place) => `${manyZones ? place.zone : ""} ${placeNames([{ ...place, zone: "" }])}`.trim();
-  const rows = bookings.flatMap(({ reference, booking, places, check_ins: entries }) => {
-    const [box, called, seats] = [entries.length > 0 ? "☑" : "☐", reference ?? booking, /** @type {string[]} */ (places.map(name))];
-    return bySeat ? seats.map((seat) => [box, seat, called]) : [[box, called, seats.join(", ")]];
+  /** @type {{called: string, entries: import("./arrivals.js").Entry[], places: import("./say.js").Place[]}[]} */
+  const parties = bookings.map(({ reference, booking, places, check_ins: entries }) => ({ called: reference ?? booking, entries, places: places.toSorted(byPosition) }));
+  const lines = bySeat
+    ? parties.flatMap((party) => party.places.map((place) => ({ ...party, places: [place] }))).sort((a, b) => byPosition(a.places[0], b.places[0]))
+    : parties.sort((a, b) => a.called.localeCompare(b.called, "en"));
+  const rows = lines.map(({ called, entries, places }) => {
+    const { length } = seatsIn(entries, places.map(({ seat }) => seat));
+    const [box, seats] = [length === 0 ? "☐" : length === places.length ? "☑" : `${length}/${places.length}`, places.map(name).join(", ")];
+    return [box, ...(bySeat ? [seats, called] : [called, seats]), ...(hasTypes ? [typeCounts(types, places)] : [])];
   });
-  const { compare } = new Intl.Collator("en", { numeric: bySeat });
-  rows.sort((a, b) => compare(a[1], b[1]));
   const heads = [say("Seats", "좌석"), say("Reference", "예매 번호")];
   const [now, count] = [moment(shell.now(), showing.time_zone), counted(bookings.length, "booking", "건")];
   return [
     html("p", { class: "soft" }, say(`${count}, as of ${now}`, `예매 ${count}, ${now} 기준`)),
     html("p", { class: "acts" }, button(say("Print", "인쇄"), () => print(), { class: "main", name: "print" }), doorListLinks(shell, showing.showing)),
-    table(titled(showing), [say("In", "입장"), ...(bySeat ? heads : heads.toReversed())], rows, "rows ticks"),
+    table(titled(showing), [say("In", "입장"), ...(bySeat ? heads : heads.toReversed()), ...(hasTypes ? [say("Ticket type", "권종")] : [])], rows, "rows ticks"),
   ];
 }

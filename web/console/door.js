@@ -1,12 +1,16 @@
 // @ts-check
 // Do I let them in?
 
-import { DoorBook } from "./door-book.js";
-import { readsCodes, scan } from "./door-camera.js";
+import { cameTwice, seatsIn } from "./arrivals.js";
+import { DoorBook, seatsOf } from "./door-book.js";
+import { cameraOf } from "./door-camera.js";
+import { codeIn } from "./door-code.js";
 import { doorList, doorListLinks } from "./door-list.js";
+import { askToUndo, askWhoIsHere, nameOf, namesOf, placesOf, wordsOf } from "./door-verdict.js";
+import { typeCounts } from "./fares.js";
 import { small } from "./hall-drawing.js";
 import { button, field, form, html, redraw, story } from "./markup.js";
-import { clock, moment, number, say, second, titled } from "./say.js";
+import { clock, number, say, second } from "./say.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 /** @typedef {import("./door-book.js").Verdict} Verdict */
@@ -33,38 +37,18 @@ async function keepPage() {
   }
 }
 
-/** The time first: a phone cuts off the rest. @param {Shell["showings"][number]} showing */
-const nameOf = (showing) => `${moment(showing.starts_at, showing.time_zone)}, ${titled(showing)}`;
-
-/** What to do, what is read from afar, and why. @param {Shell} shell @param {Verdict} verdict */
-function wordsOf(shell, { outcome, guest, entry, showing }) {
-  const other = shell.showings.find((one) => one.showing === showing);
-  const [count, names] = [guest?.seats.length, guest?.names ?? ""];
-  switch (outcome) {
-    case "admitted": return [say(`Let ${count} in`, `${count}명 입장`), names, guest?.reference];
-    case "already": return [say("Already in", "이미 입장함"), entry && clock(entry.at, shell.zone),
-      say(`${names || "They"} came in at “${entry?.door}”. Were they only outside for a moment?`, `${names} 입장한 곳: ${entry?.door}. 잠시 나갔던 분인가요?`)];
-    case "elsewhere": return [say("Another showing", "다른 회차"), "", other ? nameOf(other) : showing];
-    case "cancelled": return [say("Cancelled", "취소된 예매"), "", say("Send them to the box office.", "매표소로 안내하세요.")];
-    case "unknown": return [say("No such booking", "없는 예매"), "", say("Is it a ticket for something else?", "다른 공연의 티켓인지 확인하세요.")];
-    case "unlisted": return [say("Not on this list", "명단에 없음"), "",
-      say("Mistyped, for another showing, or booked just now. Ask for the ticket’s code.", "잘못 입력했거나, 다른 회차이거나, 방금 한 예매입니다. QR 코드를 확인하세요.")];
-    default: return [say("Not valid", "유효하지 않음"), "", say("A letter is wrong, or the code is no ticket for this.", "예매 번호가 틀렸거나 이 공연의 티켓이 아닙니다.")];
-  }
-}
-
 /** @param {Shell} shell @param {DoorBook} book */
 function network(shell, book) {
   if (!book.aloneSince) return book.listedAt ? say("The list is on this device, too.", "명단이 이 기기에도 저장되어 있습니다.") : "";
-  const [since, unsent] = [clock(book.aloneSince, shell.zone), book.notes.filter(({ refused }) => !refused).length];
+  const [since, unsent] = [clock(book.aloneSince, shell.zone), book.unsent.length];
   if (!book.listedAt) return say("No network, and no list of this showing on this device.", "연결이 없고, 이 기기에 이 회차의 명단도 없습니다.");
   return say(`No network since ${since}. Go on checking. Entries to be sent later: ${unsent}.`, `${since}부터 연결이 없습니다. 계속 확인하세요. ${unsent}건은 나중에 보냅니다.`);
 }
 
 /** What came out when doors that were alone had told usher. @param {Shell} shell @param {DoorBook} book @param {() => void} changed */
 function mistakes(shell, book, changed) {
-  const twice = [...book.guests.values()].filter(({ entries }) => entries.length > 1).map(({ reference, names, entries }) => html(
-    "li", {}, html("b", {}, reference), ` ${names}: `, entries.map(({ at, door }) => `${clock(at, shell.zone)} ${door}`).join(", "),
+  const twice = book.guests.filter((guest) => cameTwice(guest.entries, seatsOf(guest))).map(({ reference, places, entries }) => html(
+    "li", {}, html("b", {}, reference), ` ${namesOf(places)}: `, entries.map(({ at, door }) => `${clock(at, shell.zone)} ${door}`).join(", "),
   ));
   const refused = book.notes.filter((note) => note.refused).map((note) => html(
     "li", {}, html("b", {}, note.reference), ` ${clock(note.at, shell.zone)}: ${wordsOf(shell, /** @type {Verdict} */ ({ outcome: note.refused }))[0]} `,
@@ -73,33 +57,6 @@ function mistakes(shell, book, changed) {
   const part = (/** @type {string} */ name, /** @type {string} */ title, /** @type {Element[]} */ items) =>
     items.length > 0 && html("div", { class: name }, html("h3", { class: "alarm" }, title), html("ul", {}, items));
   return [part("twice", say("Came in twice", "두 번 입장"), twice), part("unjust", say("Let in without a valid booking", "유효한 예매 없이 입장"), refused)];
-}
-
-/** @param {(code: string) => Promise<unknown>} found */
-function cameraOf(found) {
-  const video = /** @type {HTMLVideoElement} */ (html("video", { "aria-hidden": "true", hidden: true }));
-  const hint = html("p", { role: "status" });
-  let stop = () => {};
-  const start = button(say("Switch the camera on", "카메라 켜기"), async () => {
-    start.hidden = true;
-    try {
-      stop = await scan(video, found, () => { [start.hidden, video.hidden, hint.textContent] = [false, true, ""]; });
-      // The screen was left while the browser asked.
-      if (!video.isConnected) stop();
-      [video.hidden, hint.textContent] = [false, say("Hold the ticket’s code before the camera", "티켓의 QR 코드를 비추세요")];
-    } catch {
-      start.hidden = false;
-      hint.textContent = isSecureContext
-        ? say("There is no camera, or the browser does not allow it.", "카메라가 없거나 브라우저가 허용하지 않습니다.")
-        : say("Browsers allow the camera only over https.", "카메라는 https에서만 쓸 수 있습니다.");
-    }
-  }, { name: "camera" });
-  if (!readsCodes && isSecureContext) {
-    start.hidden = true;
-    hint.textContent = say("This browser reads no QR codes until pages.qr_reader is set on the server. Type the reference.",
-      "서버에 pages.qr_reader를 설정해야 이 브라우저로 QR 코드를 읽을 수 있습니다. 예매 번호를 입력하세요.");
-  }
-  return { node: html("div", { class: "camera" }, video, start, hint), stop: () => stop() };
 }
 
 /** The one that is asked for, or else the next to begin. @param {Shell} shell */
@@ -143,39 +100,74 @@ export async function mount(section, shell) {
   let fading = 0;
 
   function show() {
-    const guests = [...book.guests.values()].filter(({ cancelled }) => !cancelled);
-    const looks = new Map(guests.flatMap(({ seats, entries }) => seats.map((seat) => [seat, entries.length > 0 ? "here" : "expected"])));
-    const [here, all] = [[...looks.values()].filter((look) => look === "here").length, looks.size].map((n) => number(n));
+    const guests = book.guests.filter(({ cancelled }) => !cancelled);
+    const inside = new Set(guests.flatMap((guest) => seatsIn(guest.entries, seatsOf(guest))));
+    const looks = new Map(guests.flatMap(seatsOf).map((seat) => [seat, inside.has(seat) ? "here" : "expected"]));
+    // A large booking's code names only its first seats.
+    const unnamed = guests.map(({ places, entries, count: all = places.length }) => ({ more: all - places.length, isIn: entries.length > 0 }));
+    const sum = (/** @type {typeof unnamed} */ some) => some.reduce((total, { more }) => total + more, 0);
+    const [here, all] = [inside.size + sum(unnamed.filter(({ isIn }) => isIn)), looks.size + sum(unnamed)].map((n) => number(n));
     redraw(count, html("b", {}, here), say(` of ${all} are in`, ` / ${all}명 입장`));
     redraw(net, network(shell, book));
     net.dataset.alone = String(book.aloneSince > 0);
     redraw(wrong, mistakes(shell, book, show));
-    const entries = guests.flatMap((guest) => guest.entries.map((entry) => ({ ...guest, ...entry }))).sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
-    redraw(latest, story(entries.slice(0, 8).map((one) => [second(one.at, shell.zone), `${one.reference} ${one.names}, ${one.door}`])));
+    const entries = guests.flatMap((guest) => guest.entries.map((entry) => ({ guest, entry }))).sort((a, b) => Date.parse(b.entry.at) - Date.parse(a.entry.at));
+    redraw(latest, story(entries.slice(0, 8).map((one) =>
+      [second(one.entry.at, shell.zone), `${one.guest.reference} ${namesOf(placesOf(one))}, ${one.entry.door}`])));
     drawing?.show(({ id }) => (justNow.includes(id) ? "let-in" : looks.get(id) ?? "house"));
   }
 
-  /** A scanner that types gives a whole code, and a shop's e-mail a link with it. @param {string} text */
-  async function check(text) {
+  let turn = Promise.resolve();
+  const doorName = () => door.value.trim() || shell.me.name;
+  /** One after the other, so that each verdict knows of the one before. @param {() => Promise<Verdict>} decide */
+  const inTurn = (decide) => (turn = turn.catch(() => {}).then(() => announce(decide)));
+
+  /** @param {() => Promise<Verdict>} decide */
+  function correct(decide) {
+    // A handheld scanner types wherever the focus is. On a phone, the keyboard would cover the verdict.
+    if (matchMedia("(pointer: fine)").matches) typed.focus();
+    return inTurn(decide);
+  }
+
+  /** A scan lets the whole party in, which keeps the line moving; these put it right. @param {Verdict} verdict */
+  function corrections({ outcome, guest, entry: newest }) {
+    const entry = outcome === "already" ? guest?.entries.at(-1) : newest;
+    const id = entry?.check_in;
+    if (!guest || !id || !["admitted", "already"].includes(outcome)) return null;
+    const undo = () => correct(() => book.undo(guest, id).then(() => ({ outcome: "undone", guest, entry })));
+    if (outcome === "already") return button(say("Undo the check-in…", "입장 취소…"), async () => await askToUndo(shell, guest, entry) && undo(), { name: "undo" });
+    const places = placesOf({ guest, entry });
+    const split = async () => {
+      const seats = await askWhoIsHere(places, book.types);
+      if (seats.length > 0) await correct(() => book.undo(guest, id).then(() => book.check({ reference: guest.reference }, doorName(), seats)));
+    };
+    return html("p", { class: "acts" },
+      places.length > 1 && !guest.count && button(say("Not all are here…", "일부만 입장…"), split, { name: "some" }),
+      button(say("Undo", "입장 취소"), undo, { name: "undo" }));
+  }
+
+  /** @param {() => Promise<Verdict>} decide */
+  async function announce(decide) {
     clearTimeout(fading);
     result.classList.remove("faded");
     result.dataset.result = "checking";
     redraw(result, html("b", {}, "…"));
-    const shown = text.includes(".") ? { code: text.replace(/^.*#ticket=/, "") } : { reference: text };
-    const verdict = await book.check(shown, door.value.trim() || shell.me.name);
-    const [what, big, why] = wordsOf(shell, verdict);
+    const verdict = await decide();
+    const [[what, big, why], isAdmitted] = [wordsOf(shell, verdict), verdict.outcome === "admitted"];
+    const places = isAdmitted ? placesOf(verdict) : [];
+    const types = typeCounts(book.types, places);
     result.dataset.result = verdict.outcome;
-    redraw(result, html("b", {}, what), big ? html("p", { class: "big" }, big) : null, html("p", {}, why));
-    justNow = verdict.outcome === "admitted" ? verdict.guest?.seats ?? [] : [];
-    if (verdict.outcome === "admitted") fading = window.setTimeout(() => result.classList.add("faded"), GREEN_MS);
-    navigator.vibrate?.(verdict.outcome === "admitted" ? 60 : [200, 100, 200]);
+    redraw(result, html("b", {}, what), big && html("p", { class: "big" }, big), types && html("p", { class: "types" }, types),
+      html("p", {}, why), corrections(verdict));
+    justNow = places.map(({ seat }) => seat);
+    if (isAdmitted) fading = window.setTimeout(() => result.classList.add("faded"), GREEN_MS);
+    navigator.vibrate?.(isAdmitted ? 60 : [200, 100, 200]);
     show();
   }
 
-  let turn = Promise.resolve();
-  /** One after the other, so that each verdict knows of the one before. @param {string} text */
-  const inTurn = (text) => (turn = turn.catch(() => {}).then(() => check(text.trim())));
-  const camera = cameraOf(inTurn);
+  /** @param {string} text Typed or scanned */
+  const check = (text) => inTurn(() => book.check(text.includes(".") ? { code: codeIn(text.trim()) } : { reference: text.trim() }, doorName()));
+  const camera = cameraOf(check);
   const choice = html("select", { "aria-label": say("Showing", "회차"), onchange: (/** @type {any} */ { target }) => shell.go("door", { showing: target.value }) },
     shell.showings.map((one) => html("option", { value: one.showing, selected: one.showing === showing.showing }, nameOf(one))));
   const fragile = html("p", { class: "soft fragile" }, say("Do not reload this page while there is no network.", "연결이 없을 때는 새로고침하지 마세요."));
@@ -183,7 +175,7 @@ export async function mount(section, shell) {
     html("p", { class: "acts" }, say("List to print:", "인쇄용 명단:"), doorListLinks(shell, showing.showing)), latest);
   section.append(
     html("header", {}, html("h2", { class: "unseen" }, say("Door", "입장 확인")), choice, count), camera.node, result,
-    form({ class: "typed" }, () => { void inTurn(typed.value); typed.value = ""; },
+    form({ class: "typed" }, () => { void check(typed.value); typed.value = ""; },
       html("label", { for: "reference" }, say("No code? Type the reference", "코드가 안 읽히면 예매 번호")), typed, html("button", { class: "main" }, say("Check", "확인"))),
     foot, arrived,
   );

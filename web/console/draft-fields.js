@@ -24,6 +24,9 @@ export const input = (work, owner, key, attributes) => html("input", {
 export const choice = (name, choices, chosen, choose) => html("select", { name, onchange: ({ target }) => choose?.(target.value) },
   choices.map(([value, text = value]) => html("option", { value, selected: value === chosen }, text)));
 
+/** The choices of a currency field. @param {string} current */
+export const currencies = (current) => [...new Set(["", current, ...Intl.supportedValuesOf("currency")])].sort().map((code) => [code]);
+
 /** @param {Work} work @param {import("./draft.js").Titles} titles @param {string} [placeholder] */
 export const titleFields = (work, titles, placeholder) => [
   field(say("Title in English", "제목, 영어"), input(work, titles, "en", { placeholder }), "wide"),

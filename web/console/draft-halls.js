@@ -2,7 +2,7 @@
 // The step "where": halls from files and from earlier openings, and their showings.
 
 import { nameOf, slug, typedPrices, unused } from "./draft.js";
-import { base64, choice, files, timeField, titleFields } from "./draft-fields.js";
+import { base64, choice, files, input, timeField, titleFields } from "./draft-fields.js";
 import { hallOf, large } from "./hall-drawing.js";
 import { button, facts, field, form, html } from "./markup.js";
 import { counted, number, say, titled } from "./say.js";
@@ -17,7 +17,7 @@ const kinds = () => Object.entries({
 });
 
 /** @param {string} hall */
-const showingIn = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { local: "" } });
+const showingIn = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { local: "" }, ends: { local: "" } });
 
 /** What comes again from the same source is the mended one, and keeps its showings.
  * @param {Work} work @param {string} name @param {Pick<DraftHall, "source" | "plan" | "faults">} read
@@ -25,7 +25,7 @@ const showingIn = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { local
 function add({ draft, again }, name, read) {
   const old = draft.halls.find(({ source }) => source === read.source);
   const id = old?.id ?? unused(slug(name) || "hall", draft.halls.map((hall) => hall.id));
-  const hall = { id, ...read, ...typedPrices(read.plan?.details ?? {}, draft.halls[0]?.currency ?? "") };
+  const hall = { id, venue: old?.venue, region: old?.region, ...read, ...typedPrices(read.plan?.details ?? {}, draft.halls[0]?.currency ?? "") };
   if (old) draft.halls[draft.halls.indexOf(old)] = hall;
   else [draft.halls, draft.showings] = [[...draft.halls, hall], [...draft.showings, showingIn(id)]];
   again();
@@ -94,7 +94,8 @@ function kindsForm({ shell, again }, details, seats) {
 function showingsOf(work, hall) {
   const { showings } = work.draft;
   const lines = showings.filter((showing) => showing.hall === hall.id).map((showing) => html("li", { class: "fields" },
-    timeField(work, say("Begins", "시작"), "starts", showing.starts), titleFields(work, showing.titles, nameOf(hall)),
+    timeField(work, say("Begins", "시작"), "starts", showing.starts), timeField(work, say("Ends (optional)", "종료 (선택)"), "ends", showing.ends),
+    titleFields(work, showing.titles, nameOf(hall)),
     button(say("Remove", "삭제"), () => { showings.splice(showings.indexOf(showing), 1); work.again(); })));
   return html("ul", { class: "dates", "aria-label": say("Showings", "회차") }, lines);
 }
@@ -129,7 +130,10 @@ function hallPart(work, hall) {
     hall.faults.length > 0 && html("div", { role: "alert" },
       html("ul", { class: "fault", lang: "en" }, hall.faults.map(({ problem, path }) => html("li", {}, problem, " ", path && html("code", {}, path)))),
       html("p", {}, say(`Mend ${hall.source}, and drop it here again.`, `${hall.source} 파일을 고친 뒤 다시 넣으세요.`))),
-    shown(work, hall), showingsOf(work, hall),
+    shown(work, hall),
+    html("div", { class: "fields" }, field(say("Venue (optional)", "장소 (선택)"), input(work, hall, "venue", { maxlength: 200 })),
+      field(say("City or region (optional)", "지역 (선택)"), input(work, hall, "region", { maxlength: 200 }))),
+    showingsOf(work, hall),
     html("p", { class: "acts" },
       button(say("Add a showing", "회차 추가"), () => { draft.showings.push(showingIn(hall.id)); again(); }, { name: "add-showing" }),
       button(say("Remove this hall", "이 상영관 삭제"), remove, { name: "remove-hall" })));

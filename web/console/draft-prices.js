@@ -1,10 +1,12 @@
 // @ts-check
-// The step "prices": typed by category, or read from a table.
+// The step "prices": typed by category and ticket type, or read from a table.
 
-import { detailsOf, nameOf, priceOf, seatsOf, typedPrices } from "./draft.js";
-import { base64, choice, files } from "./draft-fields.js";
+import { amountInput, priceOf, unclearAmount } from "./amounts.js";
+import { detailsOf, nameOf, seatsOf, typedPrices } from "./draft.js";
+import { base64, choice, currencies, files } from "./draft-fields.js";
 import { button, field, html, table } from "./markup.js";
 import { counted, money, number, say, sums } from "./say.js";
+import { typeFault, typesEditor } from "./ticket-types.js";
 
 /** @typedef {import("./draft.js").Work} Work */
 /** @typedef {import("./draft.js").DraftHall} DraftHall */
@@ -14,10 +16,15 @@ import { counted, money, number, say, sums } from "./say.js";
  * @param {string} [decimal] What somebody said of an amount that has two readings
  */
 async function readTable({ shell, again }, hall, { name, bytes }, decimal) {
-  const sent = await base64(new Blob([JSON.stringify({ seating: hall.plan?.seating, details: detailsOf(hall) })]));
+  // Half-typed ticket types would be refused as a fault of the plan.
+  const details = detailsOf(typeFault(hall.types, hall.currency) ? { ...hall, types: [] } : hall);
+  const sent = await base64(new Blob([JSON.stringify({ seating: hall.plan?.seating, details })]));
   const { plan, faults } = await shell.desk.command("POST", "/v1/plan-checks", { plan: sent, prices: bytes, currency: hall.currency || undefined, decimal });
   hall.table = faults.length > 0 ? { name, bytes, faults } : undefined;
-  if (!hall.table) Object.assign(hall, typedPrices(plan.details, hall.currency));
+  if (!hall.table) {
+    const read = typedPrices(plan.details, hall.currency);
+    Object.assign(hall, read, read.types.length === 0 && { types: hall.types });
+  }
   again();
 }
 
@@ -38,20 +45,16 @@ function tableFaults(work, hall) {
 }
 
 /** @param {Work} work @param {DraftHall} hall @param {string} category */
-function line({ live, changed }, hall, category) {
+function line({ live }, hall, category) {
   const name = category || say("No category", "등급 없음");
   const seats = () => seatsOf(hall).filter((seat) => seat.category === category);
   const understood = () => {
     const text = hall.amounts.get(category)?.trim() ?? "";
     const price = priceOf(text, hall.currency);
     if (price || !text) return price && money(price);
-    return html("span", { class: "fault" }, hall.currency
-      ? say("Only the number, with no mark between thousands", "천 단위 구분 없이 숫자만 쓰세요") : say("In which currency?", "통화를 고르세요"));
+    return html("span", { class: "fault" }, hall.currency ? unclearAmount() : say("In which currency?", "통화를 고르세요"));
   };
-  const typed = html("input", {
-    name: "amount", size: 7, inputmode: "decimal", "aria-label": name, value: hall.amounts.get(category),
-    oninput: ({ target }) => { hall.amounts.set(category, target.value); changed(); },
-  });
+  const typed = amountInput(hall.amounts, category, { "aria-label": name });
   return [name, typed, live(understood), number(seats().length), live(() => sums(seats().map(({ amount }) => priceOf(amount, hall.currency))))];
 }
 
@@ -67,7 +70,6 @@ function ownPrices({ again }, { seatAmounts, currency }) {
 /** @param {Work} work @param {DraftHall} hall */
 function pricesOf(work, hall) {
   const { picker, dropping } = files(work, "prices", async (file) => readTable(work, hall, { name: file.name, bytes: await base64(file) }));
-  const currencies = [...new Set(["", hall.currency, ...Intl.supportedValuesOf("currency")])].sort().map((code) => [code]);
   const choose = (/** @type {string} */ currency) => {
     hall.currency = currency;
     return hall.table ? readTable(work, hall, hall.table) : work.changed();
@@ -75,9 +77,12 @@ function pricesOf(work, hall) {
   const heads = [say("Category", "등급"), say("Price", "가격"), say("Understood as", "이해한 값"), say("Seats", "좌석"), say("If all are sold", "모두 팔리면")];
   const categories = new Set(seatsOf(hall).map(({ category }) => category));
   return html("div", { class: "step", "data-hall": hall.id, ...dropping }, html("h3", {}, nameOf(hall)),
-    html("div", { class: "fields dropzone" }, field(say("Currency", "통화"), choice("currency", currencies, hall.currency, choose)),
+    html("div", { class: "fields dropzone" }, field(say("Currency", "통화"), choice("currency", currencies(hall.currency), hall.currency, choose)),
       field(say("Type prices below, or drop a table (CSV: category or seat, amount)", "아래에 입력하거나 가격표를 넣으세요 (CSV: 등급 또는 좌석, 금액)"), picker)),
-    tableFaults(work, hall), table(nameOf(hall), heads, [...categories].map((category) => line(work, hall, category))), work.live(() => ownPrices(work, hall)));
+    tableFaults(work, hall),
+    html("div", { class: "step", oninput: work.changed },
+      table(nameOf(hall), heads, [...categories].map((category) => line(work, hall, category))), typesEditor(hall.types, [...categories].filter(Boolean))),
+    work.live(() => html("p", { class: "fault" }, typeFault(hall.types, hall.currency))), work.live(() => ownPrices(work, hall)));
 }
 
 /** @param {Work} work */

@@ -2,10 +2,11 @@
 // An opening that is not published yet: what was typed, what it still lacks, and what
 // usher is sent of it.
 
+import { amountsOf, priceOf, pricesOf } from "./amounts.js";
 import { furtherRules, mainRules } from "./rule-meanings.js";
 import { say } from "./say.js";
+import { ticketTypesOf, typeFault, typedTypes } from "./ticket-types.js";
 import { instants } from "./venue-time.js";
-import { digitsOf } from "../shared/money.js";
 
 /**
  * @typedef {import("./say.js").Price} Price
@@ -21,18 +22,22 @@ import { digitsOf } from "../shared/money.js";
  * @property {string} currency
  * @property {Map<string, string>} amounts By category, as people write them
  * @property {Map<string, string>} seatAmounts
+ * @property {import("./ticket-types.js").TypedType[]} types
+ * @property {string} [venue]
+ * @property {string} [region]
  * @property {{name: string, bytes: string, faults: Fault[]}} [table] A table of prices that was not understood
  *
  * @typedef {object} Draft
  * @property {string} key
  * @property {string} id
  * @property {Titles} titles
+ * @property {string} poster
  * @property {string} zone
  * @property {Time} opens
  * @property {Time} drains
  * @property {Time} closes
  * @property {DraftHall[]} halls
- * @property {{hall: string, titles: Titles, starts: Time}[]} showings
+ * @property {{hall: string, titles: Titles, starts: Time, ends: Time}[]} showings
  * @property {Record<string, any>} policy
  * @property {any} [rehearsal] Its report, until something changes that was played
  *
@@ -45,10 +50,23 @@ import { digitsOf } from "../shared/money.js";
  * @property {AbortSignal} left
  */
 
-/** @param {string} key @param {string} zone @returns {Draft} */
-export const blank = (key, zone) => ({
-  key, zone, id: "", titles: { en: "", ko: "" }, opens: { local: "" }, drains: { local: "" }, closes: { local: "" }, halls: [], showings: [],
-  policy: Object.fromEntries([...mainRules(), ...furtherRules()].map(({ name, usual }) => [name, usual])),
+const LATE_S = 3_600;
+
+/** Unlike the API's defaults, these rules need no shop, call nobody into a sold-out hall, and sell no showing that has begun.
+ * @param {string} key @param {string} zone @param {boolean} hasShop @returns {Draft} */
+export const blank = (key, zone, hasShop) => ({
+  key, zone, id: "", titles: { en: "", ko: "" }, poster: "", opens: { local: "" }, drains: { local: "" }, closes: { local: "" }, halls: [], showings: [],
+  policy: {
+    ...Object.fromEntries([...mainRules(), ...furtherRules()].map(({ name, usual }) => [name, usual])),
+    payment: hasShop ? "merchant" : "none", only_while_seats_last: true, sold_until_s: 0,
+  },
+});
+
+/** A draft that an earlier release stored lacks the newer fields. @param {Draft} stored @param {Draft} empty @returns {Draft} */
+export const completed = (stored, empty) => ({
+  ...empty, ...stored, policy: { ...empty.policy, ...stored.policy },
+  halls: stored.halls.map((hall) => ({ ...hall, types: hall.types ?? [] })),
+  showings: stored.showings.map((showing) => ({ ...showing, ends: showing.ends ?? { local: "" } })),
 });
 
 /** @param {string} text */
@@ -74,19 +92,11 @@ export function instant({ local, later }, zone) {
   return found[found.length > 1 ? Number(later) : 0] ?? NaN;
 }
 
-/** Null for what could be misread, as 27.000. @param {string} text @param {string} currency @returns {Price | null} */
-export function priceOf(text, currency) {
-  const [, whole, part = ""] = /^(\d{1,11})(?:[.,](\d+))?$/.exec(text.trim()) ?? [];
-  const digits = digitsOf(currency);
-  return whole && currency && part.length <= digits ? { amount: Number(whole + part.padEnd(digits, "0")), currency } : null;
-}
-
 /** The prices of a plan's details, as if they were typed. @param {any} details @param {string} currency Where they name none */
-export function typedPrices({ category_prices: categories = {}, seat_prices: seats = {} }, currency) {
-  const text = (/** @type {Price} */ price) => (price.amount / 10 ** digitsOf(price.currency)).toFixed(digitsOf(price.currency));
-  const [amounts, seatAmounts] = [categories, seats].map((prices) => new Map(Object.entries(prices).map(([name, price]) => [name, text(price)])));
-  return { amounts, seatAmounts, currency: Object.values({ ...categories, ...seats })[0]?.currency ?? currency };
-}
+export const typedPrices = ({ category_prices: categories = {}, seat_prices: seats = {}, ticket_types: types }, currency) => ({
+  amounts: amountsOf(categories), seatAmounts: amountsOf(seats), types: typedTypes(types),
+  currency: /** @type {string} */ (Object.values({ ...categories, ...seats })[0]?.currency ?? currency),
+});
 
 /** Each seat of a good hall with its category, and what was typed as its price. @param {DraftHall} hall */
 export function seatsOf({ plan, faults, amounts, seatAmounts }) {
@@ -97,20 +107,23 @@ export function seatsOf({ plan, faults, amounts, seatAmounts }) {
 
 /** @param {DraftHall} hall */
 export function detailsOf(hall) {
-  const priced = (/** @type {Iterable<string[]>} */ amounts) =>
-    Object.fromEntries([...amounts].map(([name, text]) => [name, priceOf(text, hall.currency)]).filter(([name, price]) => name && price));
+  const { amounts, seatAmounts, types, currency } = hall;
   // A seat without a category can only have a price of its own.
   const loose = seatsOf(hall).filter(({ category }) => !category).map(({ id, amount }) => [id, amount]);
-  return { ...hall.plan?.details, category_prices: priced(hall.amounts), seat_prices: priced([...loose, ...hall.seatAmounts]) };
+  return {
+    ...hall.plan?.details, category_prices: pricesOf(amounts, currency), seat_prices: pricesOf([...loose, ...seatAmounts], currency),
+    ticket_types: ticketTypesOf(types, currency),
+  };
 }
 
 /** A hall has a price for every seat, or for none. @param {DraftHall} hall */
 function priceLack(hall) {
   const [name, amounts] = [nameOf(hall), [...new Set(seatsOf(hall).map(({ amount }) => amount))]];
   if (hall.table) return say(`${hall.table.name} is not understood`, `${hall.table.name} 파일을 이해하지 못했습니다`);
-  if (!amounts.some(Boolean)) return false;
+  if (!amounts.some(Boolean) && hall.types.length === 0) return false;
   if (!hall.currency) return say(`${name} needs a currency`, `${name}: 통화를 고르세요`);
-  return amounts.some((text) => !priceOf(text, hall.currency)) && say(`A price in ${name} is missing or unclear`, `${name}: 빠졌거나 불분명한 가격이 있습니다`);
+  if (amounts.every((text) => priceOf(text, hall.currency))) return typeFault(hall.types, hall.currency);
+  return say(`A price in ${name} is missing or unclear`, `${name}: 빠졌거나 불분명한 가격이 있습니다`);
 }
 
 /** @param {import("./rule-meanings.js").Rule} rule @param {any} value */
@@ -135,6 +148,7 @@ export function lacks(draft, now, taken) {
       !/^[a-z0-9][a-z0-9-]{0,63}$/.test(id) && say("It needs a short name of a to z, 0 to 9 and hyphens", "영문 소문자, 숫자, 하이픈으로 된 짧은 이름이 필요합니다"),
       taken.includes(id) && say(`The short name ${id} is taken`, `이미 쓰인 짧은 이름입니다: ${id}`),
       id.startsWith("rehearsal-") && say("Short names that begin with rehearsal- are for rehearsals", "rehearsal-로 시작하는 이름은 리허설용입니다"),
+      !/^(https:\/\/\S+)?$/.test(draft.poster.trim()) && say("The poster's address must begin with https://", "포스터 주소는 https://로 시작해야 합니다"),
     ],
     when: [
       Number.isNaN(opens + closes) && say("It needs a time to open and one to end", "오픈 시각과 종료 시각이 필요합니다"),
@@ -146,7 +160,8 @@ export function lacks(draft, now, taken) {
       halls.length === 0 && say("It needs a hall", "상영관이 필요합니다"),
       ...halls.map(({ faults, source }) => faults.length > 0 && say(`${source} has a fault`, `${source} 파일에 오류가 있습니다`)),
       (showings.length === 0 || starts.some(Number.isNaN)) && say("A showing needs its time", "회차의 시작 시각이 필요합니다"),
-      starts.some((at) => at + draft.policy.sold_until_s * 1_000 <= opens) && say("A showing is over before the sale opens", "오픈 전에 판매가 끝나는 회차가 있습니다"),
+      showings.some(({ ends }, at) => ends.local && !(instant(ends, zone) > starts[at])) && say("A showing must end after it begins", "회차의 종료는 시작보다 늦어야 합니다"),
+      starts.some((at) => at + draft.policy.sold_until_s * 1_000 <= Math.max(opens, now)) && say("A showing is over before the sale opens", "오픈 전에 판매가 끝나는 회차가 있습니다"),
     ],
     prices: halls.map(priceLack),
     rules: [...mainRules(), ...furtherRules()].map((rule) => ruleLack(rule, draft.policy[rule.name])),
@@ -154,19 +169,42 @@ export function lacks(draft, now, taken) {
   return Object.fromEntries(Object.entries(found).map(([step, texts]) => [step, texts.filter((text) => text !== false)]));
 }
 
+/** What can be published, but is rarely meant. @param {Draft} draft One that lacks nothing @param {boolean} hasShop */
+export function warnings({ halls, policy }, hasShop) {
+  const prices = halls.map((hall) => seatsOf(hall).map(({ amount }) => priceOf(amount, hall.currency)));
+  const isPaid = policy.payment === "merchant";
+  return [
+    isPaid && !hasShop && say(
+      "Fans cannot pay: a shop is to take the money, but pages.payment_url is not set on the server. Publish only if your own site sells the seats.",
+      "관객이 결제할 수 없습니다. 예매 사이트에서 결제하도록 했지만 서버에 pages.payment_url이 없습니다. 자체 사이트에서 좌석을 판매할 때만 공개하세요."),
+    isPaid && prices.some((ofHall) => !ofHall.some(Boolean)) && say("A hall has no prices, so the shop must know them.", "가격이 없는 상영관이 있습니다. 예매 사이트가 가격을 알고 있어야 합니다."),
+    !isPaid && prices.flat().some((price) => price?.amount) && say(
+      "Fans book without paying online. Collect the money at the venue.", "관객은 온라인 결제 없이 예매합니다. 요금은 현장에서 받으세요."),
+    !policy.only_while_seats_last && say("People are called in even when no seats are left.", "좌석이 없어도 대기자를 입장시킵니다."),
+    policy.sold_until_s > LATE_S && say("Showings stay on sale for more than an hour after they begin.", "시작하고 한 시간이 지난 회차도 판매합니다."),
+  ].filter((text) => text !== false);
+}
+
 /** What schedules a draft that lacks nothing. @param {Draft} draft */
-export function bodyOf({ titles, zone, opens, drains, closes, halls, showings, policy }) {
+export function bodyOf({ titles, poster, zone, opens, drains, closes, halls, showings, policy }) {
   const at = (/** @type {Time} */ time) => new Date(instant(time, zone)).toISOString();
   const named = (/** @type {Titles} */ { en, ko }, otherwise = "") =>
     ({ title: en.trim() || ko.trim() || otherwise, ...(en.trim() && ko.trim() && { titles: { ko: ko.trim() } }) });
-  const names = new Map(halls.map((hall) => [hall.id, nameOf(hall)]));
+  const hallOf = (/** @type {string} */ id) => halls.filter((hall) => hall.id === id)[0];
   /** @type {string[]} */
   const ids = [];
   for (const { hall, starts } of showings) ids.push(unused(`${hall}-${starts.local.slice(5).replace(/[-:]/g, "").replace("T", "-")}`, ids));
   return {
-    ...named(titles), opens_at: at(opens), closes_at: at(closes), ...(drains.local && { drains_at: at(drains) }), policy,
+    ...named(titles), poster: poster.trim() || undefined,
+    opens_at: at(opens), closes_at: at(closes), ...(drains.local && { drains_at: at(drains) }), policy,
     plans: Object.fromEntries(halls.map(({ id, plan }) => [id, plan?.seating])),
     details: Object.fromEntries(halls.map((hall) => [hall.id, detailsOf(hall)])),
-    showings: showings.map((one, i) => ({ showing: ids[i], plan: one.hall, ...named(one.titles, names.get(one.hall)), starts_at: at(one.starts), time_zone: zone })),
+    showings: showings.map((one, i) => {
+      const hall = hallOf(one.hall);
+      return {
+        showing: ids[i], plan: one.hall, ...named(one.titles, nameOf(hall)), starts_at: at(one.starts), time_zone: zone,
+        ends_at: one.ends.local ? at(one.ends) : undefined, venue: hall.venue?.trim() || undefined, region: hall.region?.trim() || undefined,
+      };
+    }),
   };
 }

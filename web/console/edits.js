@@ -67,6 +67,12 @@ export function timeField(label, name, venue, required = true) {
   return made;
 }
 
+/** Where a showing takes place. */
+export const venueFields = () => [
+  field(say("Venue (optional)", "장소 (선택)"), html("input", { name: "venue", maxlength: 200 })),
+  field(say("City or region (optional)", "지역 (선택)"), html("input", { name: "region", maxlength: 200 })),
+];
+
 /** A field for the title, and one for each language that has its own.
  * @param {{title: string, titles?: Record<string, string>}} thing */
 export const titleFields = (thing) => Object.keys(titlesOf(thing)).map((name) => field(

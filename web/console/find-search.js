@@ -4,6 +4,8 @@
 
 import { HOUSE, referenceOf } from "./booking-deeds.js";
 import { Refused } from "./desk.js";
+import { codeIn, readCode } from "./door-code.js";
+import { kindOf } from "./problems.js";
 import { moment, placeNames, say, titled, when } from "./say.js";
 import { seatsCalled } from "./seat-search.js";
 
@@ -78,6 +80,18 @@ async function bySeat(shell, text) {
     }
   }
   return found;
+}
+
+/** The reference in a scanned code or a ticket's link; any other text as it is. The code itself stays out of the address.
+ * Throws for a code that is forged or was replaced. @param {Shell} shell @param {string} text */
+export async function withoutCode(shell, text) {
+  const code = codeIn(text);
+  const coded = await readCode(code, []);
+  if (!coded) return text;
+  await shell.command("POST", "/codes", { code }).catch((fault) => {
+    if (!(fault instanceof Refused && kindOf(fault.document) === "booking-cancelled")) throw fault;
+  });
+  return coded.reference;
 }
 
 /** @param {Shell} shell @param {string} text @returns {Promise<Match[]>} */

@@ -1,11 +1,14 @@
 // @ts-check
 // What happened to this visitor, and what do I tell them?
 
-import { HOUSE, arrivalOf, cancelBooking, markPaidBack, referenceOf } from "./booking-deeds.js";
+import { HOUSE, arrivalOf, awaitedUntil, cancelBooking, cancelSeat, markPaidBack, referenceOf, releaseUnpaid } from "./booking-deeds.js";
 import { without } from "./desk.js";
-import { MOST, search } from "./find-search.js";
+import { cameraOf } from "./door-camera.js";
+import { typeCounts } from "./fares.js";
+import { MOST, search, withoutCode } from "./find-search.js";
 import { acts, button, facts, form, html, redraw, story as timeline } from "./markup.js";
 import { language, moment, number, placeNames, say, sums, titled } from "./say.js";
+import { replaceCode, showTicket } from "./ticket-deeds.js";
 import en from "../languages/en.js";
 import ko from "../languages/ko.js";
 import { story } from "../waiting-room/story.js";
@@ -14,20 +17,27 @@ import { story } from "../waiting-room/story.js";
  * @typedef {import("./shell.js").Shell} Shell
  * @typedef {import("./find-search.js").Match} Match
  * @typedef {{refund: string, state: string, reason: string, amount: import("./say.js").Price | null, paid_at: string | null}} Refund
- * @typedef {{booking?: import("./booking-deeds.js").Booking, refunds: Refund[], history: import("../waiting-room/story.js").History | null}} Case
+ * @typedef {{booking?: import("./booking-deeds.js").Booking, refunds: Refund[], unpaid: import("./booking-deeds.js").Hold[], types: string,
+ *   history: import("../waiting-room/story.js").History | null}} Case
  */
 
 /** @param {Shell} shell @param {Match} match @returns {Promise<Case>} */
 async function caseOf(shell, { ticket, booking, payment, reference }) {
   // All guests of the house have the one ticket.
   const isGuest = ticket === HOUSE;
-  const [{ bookings }, { refunds }, history] = await Promise.all([
+  const [{ bookings }, { refunds }, { holds }, history] = await Promise.all([
     shell.fresh("/bookings", { ticket, payment_reference: payment, reference }),
     shell.fresh("/refunds", { ticket, payment_reference: isGuest ? payment : null }),
+    isGuest ? { holds: [] } : shell.fresh("/holds", { ticket, state: "live" }),
     isGuest ? null : shell.fresh(`/tickets/${ticket}/history`).catch(without),
   ]);
   const isMeant = (/** @type {{booking: string, state: string}} */ row) => (booking ? row.booking === booking : row.state === "booked");
-  return { booking: bookings.find(isMeant), refunds: isGuest ? refunds.filter(isMeant) : refunds, history };
+  const meant = bookings.find(isMeant);
+  return {
+    booking: meant, refunds: isGuest ? refunds.filter(isMeant) : refunds, history,
+    unpaid: holds.filter((/** @type {Case["unpaid"][number]} */ hold) => hold.pay_by),
+    types: meant ? typeCounts(await shell.ticketTypes(meant), meant.places) : "",
+  };
 }
 
 /** @param {Shell} shell @param {Refund} refund */
@@ -36,20 +46,23 @@ function ofRefund({ zone }, { reason, amount, paid_at: paid }) {
     cancelled: say("Seats were cancelled.", "좌석이 취소되었습니다."),
     "seats-taken": say("The payment came late, and the seats were gone.", "결제가 늦게 도착했고 좌석은 이미 팔렸습니다."),
     "too-late": say("The payment came too late.", "결제가 너무 늦게 도착했습니다."),
-    "hold-released": say("The seats were given back before the payment came.", "결제가 도착하기 전에 좌석이 해제되었습니다."),
+    "hold-released": say("The seats were released before the payment came.", "결제가 도착하기 전에 좌석이 해제되었습니다."),
     "already-booked": say("It was paid twice.", "두 번 결제되었습니다."),
     "other-seats": say("The payment was for other seats.", "다른 좌석에 대한 결제였습니다."),
     "too-many-seats": say("It was more seats than one person may have.", "1인 최대 좌석 수를 넘었습니다."),
   }[reason] ?? "";
   const sum = sums([amount]) || say("The money", "결제 금액");
   return `${why} ${paid
-    ? say(`${sum} was paid back (${moment(paid, zone)}).`, `${sum} 환불이 완료되었습니다 (${moment(paid, zone)}).`)
-    : say(`${sum} is to be paid back.`, `${sum} 환불 예정입니다.`)}`;
+    ? say(`${sum} was refunded (${moment(paid, zone)}).`, `${sum} 환불이 완료되었습니다 (${moment(paid, zone)}).`)
+    : say(`${sum} will be refunded.`, `${sum} 환불 예정입니다.`)}`;
 }
 
 /** The answer in a sentence, and what to tell them. @param {Shell} shell @param {Case} found @param {string | undefined} lastly */
-function verdict(shell, { booking, refunds }, lastly) {
-  const money = refunds.map((refund) => ofRefund(shell, refund));
+function verdict(shell, { booking, refunds, unpaid }, lastly) {
+  const money = [
+    ...unpaid.map(({ places, pay_by: payBy }) => `${placeNames(places)}: ${awaitedUntil(payBy ?? "", shell.zone)}.`),
+    ...refunds.map((refund) => ofRefund(shell, refund)),
+  ];
   const showing = shell.showings.find((one) => one.showing === booking?.showing);
   if (booking?.state !== "booked" || !showing) {
     return { says: money[0] ?? say("Nothing is booked.", "예매한 좌석이 없습니다."), tell: money.join(" ") || lastly };
@@ -62,18 +75,27 @@ function verdict(shell, { booking, refunds }, lastly) {
 }
 
 /** @param {Shell} shell @param {Case} found */
-function deeds(shell, { booking, refunds }) {
+function deeds(shell, { booking, refunds, unpaid }) {
   const sells = shell.may("sell");
-  const due = refunds.filter(({ state }) => sells && state === "due").map(({ refund, amount }) => button(
-    say(`Mark ${sums([amount])} as paid back…`, `${sums([amount])} 환불 완료로 표시…`),
-    () => markPaidBack(shell, refund, sums([amount])), { name: "refund", "data-for": refund }));
-  if (booking?.state !== "booked") return due;
+  const pending = !sells ? [] : [
+    ...refunds.filter(({ state }) => state === "due").map(({ refund, amount }) => button(
+      say(`Mark ${sums([amount])} as refunded…`, `${sums([amount])} 환불 완료로 표시…`),
+      () => markPaidBack(shell, refund, sums([amount])), { name: "refund", "data-for": refund })),
+    ...unpaid.map((hold) => button(say(`Release ${placeNames(hold.places)}…`, `${placeNames(hold.places)} 선점 해제…`),
+      () => releaseUnpaid(shell, hold), { name: "release", "data-for": hold.hold })),
+  ];
+  if (booking?.state !== "booked") return pending;
   const href = shell.link("hall", { showing: booking.showing, seat: booking.seats[0] });
+  /** What looks the same is not drawn again, so a button says for what it is.
+   * @param {string} name @param {string} text @param {(shell: Shell, of: NonNullable<Case["booking"]>) => unknown} act */
+  const deed = (name, text, act) => sells && button(text, () => act(shell, booking), { name, "data-for": JSON.stringify(booking) });
   return [
     html("a", { class: "button", href }, sells ? say("See or move the seats", "좌석 보기, 옮기기") : say("See the seats", "좌석 보기")),
-    sells && button(say("Cancel the booking…", "예매 취소…"), () => cancelBooking(shell, booking),
-      { name: "cancel", "data-for": booking.seats.join() }),
-    ...due,
+    deed("ticket", say("Print or resend the ticket…", "티켓 인쇄, 재전송…"), showTicket),
+    deed("replace", say("Replace a leaked code…", "유출된 코드 재발급…"), replaceCode),
+    booking.seats.length > 1 && deed("cancel-seat", say("Cancel one seat…", "좌석 하나만 취소…"), cancelSeat),
+    deed("cancel", say("Cancel the booking…", "예매 취소…"), cancelBooking),
+    ...pending,
   ];
 }
 
@@ -94,10 +116,11 @@ function pages(shell, match, found) {
       may.length > 0 && [html("h3", {}, say("You may", "할 수 있는 일")), acts(may)],
       facts([
         [say("Payment", "결제"), booking?.payment_reference ?? match.payment],
+        [say("Ticket type", "권종"), found.types],
         [say("Price", "금액"), sums([booking?.amount])],
         [say("At the door", "입장"), booking && arrivalOf(booking, shell.zone)],
         [say("Number", "대기 번호"), history?.number && number(history.number)],
-        [say("Ticket", "티켓"), match.ticket !== HOUSE && html("code", {}, match.ticket)],
+        [say("Queue ticket", "대기표"), match.ticket !== HOUSE && html("code", {}, match.ticket)],
       ]),
       html("p", { class: "soft" },
         say("No name, phone or mail address is kept here; the shop has them.", "이름, 전화번호, 메일 주소는 여기에 없습니다. 예매 사이트에 있습니다.")),
@@ -108,13 +131,21 @@ function pages(shell, match, found) {
 /** @type {import("./screens.js").Mount} */
 export async function mount(section, shell) {
   const q = shell.asked.get("q")?.trim() ?? "";
-  const wanted = html("input", { id: "wanted", type: "search", value: q, required: true, maxlength: 200, autocomplete: "off", spellcheck: "false" });
+  const wanted = html("input", { id: "wanted", type: "search", value: q, required: true, maxlength: 3_200, autocomplete: "off", spellcheck: "false" });
   const result = html("p", { class: "soft", role: "status" });
-  section.append(form({ class: "search", role: "search" }, () => shell.go("find", { q: wanted.value }),
-    html("label", { for: "wanted" }, say("Reference, ticket, payment or seat", "예매 번호, 티켓, 결제 번호 또는 좌석")),
+  const find = async (/** @type {string} */ text) => {
+    wanted.select();
+    await shell.go("find", { q: await withoutCode(shell, text.trim()) });
+  };
+  section.append(form({ class: "search", role: "search" }, () => find(wanted.value),
+    html("label", { for: "wanted" }, say("Reference, scanned code, queue ticket, payment or seat", "예매 번호, QR 코드, 대기표, 결제 번호 또는 좌석")),
     wanted, html("button", { class: "main" }, say("Find", "찾기")), result));
   wanted.select();
-  if (!q) return;
+  if (!q) {
+    const camera = cameraOf(find);
+    section.append(camera.node);
+    return { leave: camera.stop };
+  }
   const matches = await search(shell, q);
   result.textContent = matches.length === 0 ? say("Nobody was found in this opening.", "이 티켓 오픈에서는 찾지 못했습니다.")
     : matches.length === MOST ? say(`The first ${MOST}. Before a seat, name the showing.`,

@@ -1,6 +1,7 @@
 // @ts-check
 // Whose seat is this, and what may I do with it?
 
+import { overridden } from "./fares.js";
 import { outline } from "./hall-drawing.js";
 import { HallPlan } from "./hall-plan.js";
 import { LiveSeats, categoryOf, looks } from "./live-seats.js";
@@ -46,12 +47,15 @@ class HallScreen {
   #panel = html("div", { id: "seat" });
   #several = html("input", { type: "checkbox", name: "several" });
 
-  /** @param {Shell} shell @param {import("./shell.js").Showing} showing @param {import("../seats/hall.js").Hall} hall @param {LiveSeats} live */
-  constructor(shell, { showing, plan }, hall, live) {
+  /** @param {Shell} shell @param {import("./shell.js").Showing} showing @param {Awaited<ReturnType<Shell["plan"]>>} loaded @param {LiveSeats} live */
+  constructor(shell, { showing, plan, prices: own }, { hall, prices }, live) {
     this.shell = shell;
     this.showing = showing;
     this.planName = plan;
     this.hall = hall;
+    this.planPrices = prices;
+    this.ownPrices = own;
+    this.prices = overridden(prices, own);
     this.live = live;
     this.plan = new HallPlan(hall, { look: live.look, marks: (seat) => this.#marks(seat), pick: (seat, adds) => this.#pick(seat, adds) });
   }
@@ -63,7 +67,7 @@ class HallScreen {
     section.append(
       html("div", { class: "showings" }, html("h2", {}, say("Showings", "회차")), this.#list,
         shell.may("manage") && html("p", {},
-          html("a", { href: shell.link("change", { showing }) }, say("Change, postpone, cancel…", "회차 변경, 연기, 취소…"))),
+          html("a", { href: shell.link("change", { showing }) }, say("Change prices, postpone, cancel…", "가격·회차 변경, 연기, 취소…"))),
         html("h2", {}, say("Left by category", "등급별 잔여석")), this.#categories,
         html("h2", {}, say("What a seat shows", "좌석 표시")), this.#legend),
       this.plan.figure,
@@ -77,7 +81,12 @@ class HallScreen {
 
   async refresh() {
     const { shell, showing } = this;
-    if (shell.showings.find((one) => one.showing === showing)?.plan !== this.planName) return void shell.mount();
+    const now = shell.showings.find((one) => one.showing === showing);
+    if (now?.plan !== this.planName) return void shell.mount();
+    if (now.prices !== this.ownPrices) {
+      [this.ownPrices, this.prices] = [now.prices, overridden(this.planPrices, now.prices)];
+      this.#count();
+    }
     redraw(this.#list, showings(shell, showing));
     if (await this.live.read()) {
       this.plan.show();
@@ -132,15 +141,15 @@ class HallScreen {
   }
 
   #show() {
-    const { shell, showing, hall, live: { look } } = this;
+    const { shell, showing, hall, prices, live: { look } } = this;
     const move = (/** @type {import("./booking-deeds.js").Booking} */ booking) => {
       const from = hall.seatsOf(booking.seats);
-      this.#move = moving(shell, { booking, from, look }, (seats) => this.#choose(seats.slice(0, 1)));
+      this.#move = moving(shell, { booking, from, look, list: prices }, (seats) => this.#choose(seats.slice(0, 1)));
       this.#panel.replaceChildren(this.#move.panel);
       this.plan.reveal(from[0])?.focus();
     };
     this.plan.mark();
-    if (!this.#move) redraw(this.#panel, seatPanel({ shell, showing, hall, look, move, seats: this.#seats, told: this.#told }));
+    if (!this.#move) redraw(this.#panel, seatPanel({ shell, showing, hall, prices, look, move, seats: this.#seats, told: this.#told }));
   }
 
   #count() {
@@ -157,7 +166,7 @@ class HallScreen {
     redraw(this.#legend, Object.entries(looks()).map(([look, name]) => sign(look, name, counts[look] ?? 0)),
       round > 0 && sign("free", say("Wheelchair place", "휠체어석"), round, "wheelchair"));
     redraw(this.#categories, hall.used.map((at) => html("li", {},
-      button([categoryOf(hall, at), html("small", {}, sums([hall.categories[at].price])), html("b", {}, number(free[at]))], () => {
+      button([categoryOf(hall, at), html("small", {}, sums([this.prices.category_prices[hall.categories[at].name]])), html("b", {}, number(free[at]))], () => {
         this.#only = this.#only === at ? null : at;
         this.#count();
         this.#show();
@@ -170,8 +179,8 @@ export async function mount(section, shell) {
   const showing = shell.showings.find((one) => one.showing === shell.asked.get("showing")) ?? shell.showings[0];
   if (!showing) return section.append(html("h2", {}, say("This opening has no showing yet.", "아직 회차가 없습니다.")));
   const live = new LiveSeats(shell, showing.showing);
-  const [hall] = await Promise.all([shell.hall(showing.plan), live.read()]);
-  const screen = new HallScreen(shell, showing, hall, live);
+  const [plan] = await Promise.all([shell.plan(showing.plan), live.read()]);
+  const screen = new HallScreen(shell, showing, plan, live);
   screen.fill(section);
   return screen;
 }

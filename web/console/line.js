@@ -2,6 +2,7 @@
 // The line at the top: that all is well, or what somebody has to do now, with the one button for it.
 
 import { alarmOf, pauseOf } from "./alarms.js";
+import { hasShop } from "./links.js";
 import { button, byId, html, redraw } from "./markup.js";
 import { explain } from "./question.js";
 import { admit, message, resume } from "./sale-deeds.js";
@@ -38,13 +39,20 @@ function quiet(shell) {
     const since = pause && when(pause.at, shell.zone);
     return {
       name: "paused",
-      says: pause ? say(`Paused by ${pause.who} since ${since}.`, `${since}부터 멈춰 있습니다 (${pause.who}).`)
-        : say("Paused.", "멈춰 있습니다."),
+      says: pause ? say(`Paused by ${pause.who} since ${since}.`, `${since}부터 입장 일시 중지 (${pause.who}).`)
+        : say("Paused.", "입장 일시 중지 상태입니다."),
       more: say("Who is inside can go on booking.", "안에 있는 분은 계속 예매할 수 있습니다."),
     };
   }
   const isUnsure = !watch.receivers || watch.instances.length === 0 || watch.instances.some(({ unwell }) => unwell.length > 0);
   if (isUnsure) return { name: "unwell", says: say("A part of the service does not answer.", "서비스 일부가 응답하지 않습니다."), more: progress(shell) };
+  // A shop with a frontend of its own needs no address here, and shows itself by its first booking.
+  if (status.rules.payment === "merchant" && !hasShop() && watch.sales?.total.sold === 0) {
+    return {
+      name: "unpayable", says: say("Fans cannot pay on usher's pages.", "usher 페이지에서는 관객이 결제할 수 없습니다."),
+      more: say("Set pages.payment_url, or turn the shop off in Rules.", "pages.payment_url을 설정하거나 규칙에서 예매 사이트 결제를 끄세요."),
+    };
+  }
   return { name: "calm", says: say("All is well.", "이상 없습니다."), more: progress(shell) };
 }
 

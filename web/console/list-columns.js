@@ -1,7 +1,7 @@
 // @ts-check
 // What each list shows, and what it can be narrowed by.
 
-import { HOUSE, arrivalOf, markPaidBack, referenceOf } from "./booking-deeds.js";
+import { HOUSE, arrivalOf, awaitedUntil, markPaidBack, referenceOf, releaseUnpaid } from "./booking-deeds.js";
 import { button, html } from "./markup.js";
 import { moment, number, placeNames, say, sums, titled } from "./say.js";
 
@@ -14,8 +14,8 @@ import { moment, number, placeNames, say, sums, titled } from "./say.js";
 const words = () => /** @type {Record<string, Record<string, string>>} */ ({
   booking: { booked: say("booked", "예매됨"), cancelled: say("cancelled", "취소됨") },
   came: { yes: say("came in", "입장함"), no: say("did not come", "미입장"), twice: say("came in twice", "두 번 입장") },
-  refund: { due: say("due", "환불 대상"), paid: say("paid back", "환불 완료") },
-  hold: { live: say("held", "선점 중"), released: say("given back", "포기"), expired: say("ran out", "시간 초과"), booked: say("booked", "예매됨") },
+  refund: { due: say("due", "환불 대상"), paid: say("refunded", "환불 완료") },
+  hold: { live: say("held", "선점 중"), released: say("released", "선점 해제"), expired: say("expired", "시간 초과"), booked: say("booked", "예매됨") },
   reached: {
     joined: say("came", "대기"), admitted: say("was let in", "입장 차례"), entered: say("came in", "입장"),
     held: say("held seats", "좌석 선택"), booked: say("bought", "예매"),
@@ -28,7 +28,7 @@ const words = () => /** @type {Record<string, Record<string, string>>} */ ({
     cancelled: say("the booking was cancelled", "예매 취소"),
     "seats-taken": say("paid late, and the seats were gone", "늦은 결제, 좌석이 이미 팔림"),
     "too-late": say("paid too late", "결제 시간 초과"),
-    "hold-released": say("seats given back while paying", "결제 중에 좌석을 포기함"),
+    "hold-released": say("seats released while paying", "결제 중에 좌석을 포기함"),
     "already-booked": say("paid twice for one booking", "같은 예매에 두 번 결제"),
     "other-seats": say("paid for other seats than were held", "선점한 좌석과 다른 좌석을 결제"),
     "too-many-seats": say("more seats than one person may have", "1인당 좌석 수 초과"),
@@ -48,7 +48,7 @@ export function listsOf(shell) {
   /** @type {Column[]} */
   const [showing, seats, amount, visitor] = [
     [byShowing.label, (row) => showings[row.showing] ?? row.showing, "wider"],
-    [say("Seats", "좌석"), (row) => placeNames(row.places)],
+    [say("Seats", "좌석"), (row) => [placeNames(row.places), row.types && html("small", {}, ` (${row.types})`)]],
     [say("Amount", "금액"), (row) => sums([row.amount]), "n"],
     [say("Visitor", "방문자"), ({ ticket }) => (ticket === HOUSE ? say("the house", "극장") : found(ticket, ticket.slice(0, 12)))],
   ];
@@ -57,7 +57,14 @@ export function listsOf(shell) {
   function paidBack(row) {
     if (row.state === "paid" || !shell.may("sell")) return `${named.refund[row.state]} ${when(row.paid_at)}`;
     const mark = () => markPaidBack(shell, row.refund, sums([row.amount]));
-    return button(say("Mark as paid back…", "환불 완료로 표시…"), mark, { name: "paid", value: row.refund });
+    return button(say("Mark as refunded…", "환불 완료로 표시…"), mark, { name: "paid", value: row.refund });
+  }
+
+  /** @param {import("./booking-deeds.js").Hold} row */
+  function holdState(row) {
+    if (row.state !== "live" || !row.pay_by) return named.hold[row.state];
+    return [awaitedUntil(row.pay_by, shell.zone), " ",
+      shell.may("sell") && button(say("Release seats…", "선점 해제…"), () => releaseUnpaid(shell, row), { name: "release", value: row.hold })];
   }
 
   /** @type {List} */
@@ -78,14 +85,14 @@ export function listsOf(shell) {
       title: say("Refunds", "환불"),
       filters: [byShowing, byState(named.refund), byPayment],
       columns: [
-        [payment, (row) => found(row.payment_reference)], amount, [say("Why", "이유"), (row) => named.why[row.reason] ?? row.reason],
+        [payment, (row) => found(row.payment_reference)], amount, [say("Reason", "사유"), (row) => named.why[row.reason] ?? row.reason],
         [seats[0], seats[1], "wider"], [say("Since", "발생"), (row) => when(row.due_at), "wider"], [state, paidBack],
       ],
     },
     holds: {
       title: say("Holds", "선점"),
       filters: [byShowing, byState(named.hold)],
-      columns: [visitor, showing, seats, amount, [say("Until", "만료"), (row) => when(row.expires_at), "wider"], [state, (row) => named.hold[row.state]]],
+      columns: [visitor, showing, seats, amount, [say("Until", "만료"), (row) => when(row.expires_at), "wider"], [state, holdState]],
     },
     visitors: {
       title: say("Visitors", "방문자"),

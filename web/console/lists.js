@@ -2,6 +2,7 @@
 // Which ones, how many, and how do I take them along?
 
 import { doorList, doorListLinks } from "./door-list.js";
+import { typeCounts } from "./fares.js";
 import { listsOf } from "./list-columns.js";
 import { button, field, form, html, redraw, table } from "./markup.js";
 import { counted, moment, number, say, sums, titled } from "./say.js";
@@ -18,10 +19,10 @@ const decimal = () => ((1.5).toLocaleString(navigator.language).includes(",") ? 
 async function summary(shell, name, total, isWhole) {
   if (isWhole && name === "refunds") {
     const { total: due, refunds, next } = await shell.fresh("/refunds", { state: "due" });
-    if (due === 0) return say("No payment must go back", "환불할 결제가 없습니다");
+    if (due === 0) return say("No refunds due", "환불할 결제가 없습니다");
     const amounts = refunds.map((/** @type {any} */ { amount }) => amount);
     const sum = next === null && amounts.every(Boolean) ? `, ${sums(amounts)}` : "";
-    return say(`${counted(due, "payment", "")} must go back${sum}`, `환불 대상 ${number(due)}건${sum}`);
+    return say(`${counted(due, "refund", "")} due${sum}`, `환불 대상 ${number(due)}건${sum}`);
   }
   if (isWhole && name === "bookings") {
     const { bookings, booked, revenue, house_value: house } = (await shell.fresh("/sales")).total;
@@ -55,6 +56,8 @@ function mountList(section, heading, shell, name, list) {
     const { filters, cursors } = asked;
     const page = await shell.fresh(`/${name}`, { ...filters, limit: String(PAGE), ...(cursors.length > 0 && { cursor: cursors.at(-1) }) });
     const sentence = await summary(shell, name, page.total ?? total, Object.keys(filters).length === 0);
+    const typed = await Promise.all(page[name].map(async (/** @type {any} */ row) =>
+      ({ ...row, types: row.places && typeCounts(await shell.ticketTypes(row), row.places) })));
     if (asked !== view) return;
     total = page.total ?? total;
     const [from, to, all] = [cursors.length * PAGE + 1, cursors.length * PAGE + page[name].length, total].map((n) => number(n));
@@ -63,7 +66,7 @@ function mountList(section, heading, shell, name, list) {
       return refresh();
     };
     redraw(heading, sentence);
-    redraw(rows, tableOf(list, page[name]));
+    redraw(rows, tableOf(list, typed));
     redraw(pages, page[name].length === 0 ? say("None.", "없습니다.") : say(`${from} to ${to} of ${all}`, `전체 ${all} 중 ${from}–${to}`),
       cursors.length > 0 && button(say("Previous page", "이전 페이지"), turn(cursors.slice(0, -1)), { name: "previous" }),
       page.next !== null && button(say("Next page", "다음 페이지"), turn([...cursors, page.next]), { name: "next", value: page.next }));
@@ -78,10 +81,14 @@ function mountList(section, heading, shell, name, list) {
     return refresh();
   }
 
-  const save = () => shell.save(`/${name}`, { ...view.filters, format: "csv", ...decimal() }, `${shell.opening}-${name}.csv`);
+  /** @param {"xlsx" | "csv"} format @param {string} text */
+  const saving = (format, text) => button(text, () => {
+    shell.tell("");
+    return shell.save(`/${name}`, { ...view.filters, format, ...(format === "csv" && decimal()) }, `${shell.opening}-${name}.${format}`);
+  }, { name: format });
   section.append(form({ class: "filters", onchange: narrow }, () => {},
     list.filters.map(({ label }, i) => field(label, controls[i])),
-    html("p", { class: "export" }, button(say("Save for a spreadsheet", "엑셀용으로 저장"), save, { name: "csv" }))), rows, pages);
+    html("p", { class: "export acts" }, saving("xlsx", say("Download for Excel", "엑셀 파일 받기")), saving("csv", say("Download CSV", "CSV 받기")))), rows, pages);
   return { refresh };
 }
 

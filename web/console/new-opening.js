@@ -2,12 +2,14 @@
 // What is missing before people can buy? An opening is made in steps. Until it is published
 // it is a draft in this browser, and uses up no id.
 
-import { blank, bodyOf, idOf, instant, lacks, nameOf, priceOf, seatsOf, titleOf } from "./draft.js";
+import { priceOf } from "./amounts.js";
+import { blank, bodyOf, completed, idOf, instant, lacks, nameOf, seatsOf, titleOf, warnings } from "./draft.js";
 import { choice, input, timeField, titleFields } from "./draft-fields.js";
 import { hallsStep } from "./draft-halls.js";
 import { pricesStep } from "./draft-prices.js";
 import { rehearsalStep, verdictOf } from "./draft-rehearsal.js";
 import { discard, keep, kept } from "./kept.js";
+import { hasShop, pageOf, showFansLink } from "./links.js";
 import { button, field, form, html, redraw, story } from "./markup.js";
 import { ask } from "./question.js";
 import { furtherRules, mainRules } from "./rule-meanings.js";
@@ -29,6 +31,7 @@ async function schedule(shell, opening, body, draft) {
   if (draft) await discard(DRAFTS + draft.key);
   shell.saw(opening, answer.as_of);
   await shell.go("tonight", { opening });
+  void showFansLink(opening);
 }
 
 /** For what the steps do not ask, such as a beacon. @param {Shell} shell */
@@ -53,7 +56,8 @@ function whatStep(work) {
     html("h2", {}, say("What is it?", "무엇을 상영하나요?")),
     html("div", { class: "fields" }, titleFields(work, draft.titles),
       field(say("Short name, for its address", "주소에 쓰일 짧은 이름"), input(work, draft, "id", { autocapitalize: "none", maxlength: 64 }), "wide")),
-    live(() => html("small", {}, `${location.origin}/openings/${idOf(draft) || "…"}`)),
+    live(() => html("small", {}, pageOf(idOf(draft) || "…"))),
+    field(say("The poster's address (optional)", "포스터 이미지 주소 (선택)"), input(work, draft, "poster", { type: "url", placeholder: "https://" }), "wide"),
   ];
 }
 
@@ -111,8 +115,18 @@ function publishStep({ draft, shell }) {
     [body.closes_at, say("The sale ends.", "판매가 끝납니다.")],
     ...body.showings.map((showing) => [showing.starts_at, titled(showing)]),
   ].sort(([a], [b]) => a.localeCompare(b));
+  const doubts = warnings(draft, hasShop());
+  async function publish() {
+    const isSure = draft.policy.payment !== "merchant" || hasShop() || await ask({
+      title: say("Publish a sale in which fans cannot pay?", "결제할 수 없는 상태로 공개할까요?"), lines: doubts, danger: true,
+      no: say("Not yet", "아직 아니요"), yes: say("Publish anyway", "그래도 공개"),
+    });
+    if (isSure) await schedule(shell, idOf(draft), body, draft);
+  }
   return [
     html("h2", {}, say("Ready: ", "준비되었습니다: "), worth(draft)),
+    doubts.length > 0 && html("div", { class: "warnings" }, html("h3", { class: "alarm" }, say("Check before you publish", "공개 전에 확인하세요")),
+      html("ul", {}, doubts.map((text) => html("li", {}, text)))),
     story([
       [say("at once", "공개 즉시"), say("It is in the public list, and the lobby is open.", "예매 목록에 나타나고 대기실이 열립니다.")],
       ...ahead.map(([at, text]) => [moment(at, draft.zone), text]),
@@ -120,7 +134,7 @@ function publishStep({ draft, shell }) {
     html("p", {}, say(`Times, rules and showings can still be changed afterwards; the short name ${idOf(draft)} can’t.`,
       `공개한 뒤에도 시간, 규칙, 회차는 바꿀 수 있습니다. 짧은 이름(${idOf(draft)})은 바꿀 수 없습니다.`)),
     html("p", { class: "acts" },
-      button(say("Publish it for everybody", "모두에게 공개하기"), () => schedule(shell, idOf(draft), body, draft), { class: "main", name: "publish" })),
+      button(say("Publish it for everybody", "모두에게 공개하기"), publish, { class: "main", name: "publish" })),
   ];
 }
 
@@ -160,7 +174,8 @@ export async function mount(section, shell) {
   // A reload comes back to the same draft.
   history.replaceState(history.state, "", shell.link("new-opening", { draft: key, step: shell.asked.get("step") }));
   const drafts = /** @type {Draft[]} */ (await kept(DRAFTS));
-  const draft = drafts.find((one) => one.key === key) ?? blank(key, shell.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone);
+  const empty = blank(key, shell.zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone, hasShop());
+  const draft = completed(drafts.find((one) => one.key === key) ?? empty, empty);
   const steps = stepsOf(draft);
   const here = steps.find(({ step }) => step === shell.asked.get("step")) ?? steps[0];
   const next = steps[steps.indexOf(here) + 1];
@@ -205,7 +220,7 @@ export async function mount(section, shell) {
     redraw(page,
       waits ? [html("h2", {}, say("Something is still missing", "아직 남은 것이 있습니다")), html("ul", { class: "missing" }, missing)] : here.show(work),
       next && html("p", { class: "acts" }, html("a", { class: "button main", rel: "next", href: link(next.step) }, say("Go on: ", "다음: "), next.title.toLowerCase())),
-      here.step === "what" && [otherDrafts(shell, drafts.filter((other) => other !== draft)), asJson(shell)]);
+      here.step === "what" && [otherDrafts(shell, drafts.filter((other) => other.key !== key)), asJson(shell)]);
     follow();
     controls()[focused]?.focus({ preventScroll: true });
   }

@@ -18,7 +18,13 @@ function inherit({ seating, details }, old) {
     const still = Object.entries(old.details[part] ?? {}).filter(([name]) => (part === "category_prices" ? named : byId).has(name));
     return [part, { ...Object.fromEntries(still), ...details[part] }];
   });
-  return { seating, details: { ...old.details, ...details, ...Object.fromEntries(kept) } };
+  /** @type {import("./fares.js").TicketType[]} */
+  const oldTypes = old.details.ticket_types ?? [];
+  const stillSold = oldTypes
+    .map((type) => ({ ...type, category_prices: Object.fromEntries(Object.entries(type.category_prices ?? {}).filter(([name]) => named.has(name))) }))
+    .filter((type, at) => at === 0 || Object.keys(type.category_prices).length > 0);
+  const types = details.ticket_types?.length ? details.ticket_types : stillSold;
+  return { seating, details: { ...old.details, ...details, ...Object.fromEntries(kept), ticket_types: types } };
 }
 
 /** The fields for a plan's files. `read` throws with every fault that they have.

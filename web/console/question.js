@@ -8,7 +8,7 @@ import { say } from "./say.js";
 /**
  * @typedef {object} Question
  * @property {string} title
- * @property {(string | false)[]} [lines] What will happen
+ * @property {(Node | string | false)[]} [lines] What will happen
  * @property {string} no
  * @property {string} [yes] None where there is nothing to decide
  * @property {boolean} [danger]
@@ -51,7 +51,7 @@ export const ask = async (question) => await choose(question) === "yes";
 /** Where staff say why, for the log. */
 export function reasonField() {
   const input = html("input", { name: "reason", maxlength: 300, autocomplete: "off" });
-  return { input, label: field(say("Why, for the log (optional)", "사유, 기록에 남습니다 (선택)"), input, "wide") };
+  return { input, label: field(say("Reason, for the log (optional)", "사유, 기록에 남습니다 (선택)"), input, "wide") };
 }
 
 /** @param {string} title @param {(string | false)[]} lines */

@@ -65,7 +65,7 @@ function revenue({ showings, total }, name) {
     categories.map((/** @type {any} */ one, /** @type {number} */ at) => [at === 0 && name(showing), one.category, ...figures(one.sold, one.revenue)]));
   if (total.house_booked > 0) rows.push([say("Booked by staff", "직원이 예매"), "", ...figures(total.house_booked, total.house_value)]);
   rows.push([say("All", "합계"), "", ...figures(total.booked, [...total.revenue, ...total.house_value])]);
-  const heads = [say("Seats", "좌석"), say("At list price", "정가 기준")].map((text) => html("th", { scope: "col", class: "n" }, text));
+  const heads = [say("Seats", "좌석"), say("Amount", "금액")].map((text) => html("th", { scope: "col", class: "n" }, text));
   return table(say("Revenue", "매출"), [say("Showing", "회차"), say("Category", "등급"), ...heads], rows);
 }
 
@@ -120,7 +120,7 @@ export async function mount(section, shell) {
     html("header", {},
       html("h2", {}, total.booked > 0 && sold === all ? say(`Sold out: ${sold} seats`, `${sold}석 매진`) : say(`${sold} of ${all} seats sold`, `${all}석 중 ${sold}석 판매`)),
       html("p", {}, titled(shell.status), say(`, on sale from ${opens}. ${took}. `, `, ${opens} 오픈. ${took}. `),
-        say(`Refunds: ${refunds.paid} paid back, ${refunds.due} due. As of ${now}.`, `환불 완료 ${refunds.paid}건, 환불 대상 ${refunds.due}건. ${now} 기준.`)),
+        say(`Refunds: ${refunds.paid} paid, ${refunds.due} due. As of ${now}.`, `환불 완료 ${refunds.paid}건, 환불 대상 ${refunds.due}건. ${now} 기준.`)),
       html("p", { class: "acts" }, button(say("Print", "인쇄"), () => print()))),
     fullest ? await wentFirst(shell, fullest) : "",
     part("funnel", say("Who came, and who bought", "온 사람과 산 사람"), funnel(report)),

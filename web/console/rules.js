@@ -2,7 +2,7 @@
 // What an operator changes in an opening that is published: rules, times, halls and showings.
 
 import { whoDidWhat } from "./acts.js";
-import { patchOf, read, show, timeField, titleFields, titlesOf } from "./edits.js";
+import { patchOf, read, show, timeField, titleFields, titlesOf, venueFields } from "./edits.js";
 import { field, form, html, redraw } from "./markup.js";
 import { planFiles } from "./plan-files.js";
 import { furtherRules, mainRules } from "./rule-meanings.js";
@@ -51,6 +51,7 @@ function admitForm(shell) {
 
 /** @param {Shell} shell */
 const timesForm = (shell) => form({ id: "times", class: "fields" }, patching(shell, ""), titleFields(shell.status),
+  field(say("The poster's address (optional)", "포스터 이미지 주소 (선택)"), html("input", { name: "poster", type: "url", placeholder: "https://" }), "wide"),
   timeField(say("Tickets open", "티켓 오픈"), "opens_at", shell.zone),
   timeField(say("The line closes, if earlier", "대기열 마감, 비우면 종료 때"), "drains_at", shell.zone, false),
   timeField(say("The sale ends", "판매 종료"), "closes_at", shell.zone), html("button", {}, say("Change", "변경")));
@@ -59,12 +60,14 @@ const timesForm = (shell) => form({ id: "times", class: "fields" }, patching(she
 function showingForm(shell, plan) {
   const [id, title] = [html("input", { name: "showing", ...ID }), html("input", { name: "title", required: true, maxlength: 200 })];
   const add = async (/** @type {HTMLFormElement} */ typed) => {
-    const body = { title: title.value, starts_at: read(typed.starts_at), time_zone: shell.zone, plan: plan.value };
+    const details = Object.fromEntries(["starts_at", "ends_at", "venue", "region"].map((name) => [name, read(typed[name])]));
+    const body = { title: title.value, ...details, time_zone: shell.zone, plan: plan.value };
     if (await shell.send(say("The showing is added.", "회차를 추가했습니다."), "PUT", `/showings/${id.value}`, body)) typed.reset();
   };
   return form({ id: "showing", class: "fields" }, add,
     field(say("Title", "제목"), title, "wide"), field(say("Short name, e.g. hall-1-late", "짧은 이름 (예: hall-1-late)"), id),
-    timeField(say("Begins", "시작"), "starts_at", shell.zone), field(say("Its hall's plan", "좌석 배치도 이름"), plan),
+    timeField(say("Begins", "시작"), "starts_at", shell.zone), timeField(say("Ends, if known", "종료, 선택"), "ends_at", shell.zone, false),
+    venueFields(), field(say("Its hall's plan", "좌석 배치도 이름"), plan),
     html("datalist", { id: "plans" },
       [...new Set(shell.showings.map((showing) => showing.plan))].map((value) => html("option", { value }))),
     html("button", {}, say("Add", "추가")));
@@ -107,10 +110,10 @@ export async function mount(section, shell) {
   const reason = html("input", { id: "reason", maxlength: 300, oninput: ({ target }) => { shell.reason = target.value; } });
   const round = beacon && folded(say("Bring the draw's round", "추첨 난수 전달"), beaconForm(shell, beacon));
   section.append(
-    html("div", {}, title, policy, admitForm(shell), folded(say("Title and times", "제목과 시간"), times),
+    html("div", {}, title, policy, admitForm(shell), folded(say("Title, poster and times", "제목, 포스터, 시간"), times),
       folded(say("Add a hall's plan", "좌석 배치도 추가"), planForm(shell, plan)),
       folded(say("Add a showing", "회차 추가"), showingForm(shell, plan)), round),
-    html("div", {}, field(say("Why you do what you do next, for the log (optional)", "다음 조치의 사유, 기록에 남습니다 (선택)"),
+    html("div", {}, field(say("Reason for your next action, for the log (optional)", "다음 조치의 사유, 기록에 남습니다 (선택)"),
       reason, "wide"), acts));
   return {
     refresh() {
@@ -118,7 +121,7 @@ export async function mount(section, shell) {
       const [taken, capacity] = [status.admitted + status.inside, status.rate.capacity].map(number);
       redraw(title, say(`${taken} of ${capacity} places inside are taken`, `정원 ${capacity}명 중 ${taken}명이 입장 중입니다`));
       show(policy, watch.policy ?? first);
-      show(times, { ...status, ...titlesOf(status) });
+      show(times, { poster: null, ...status, ...titlesOf(status) });
       if (reason.value !== shell.reason) reason.value = shell.reason;
       if (round) round.hidden = !["scheduled", "drawing"].includes(status.state);
       redraw(acts, whoDidWhat(shell));

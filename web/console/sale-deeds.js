@@ -18,7 +18,7 @@ const which = ({ status }) => (status.rehearsal
   : say(`This is the real sale of “${titled(status)}”.`, `“${titled(status)}”의 실제 판매입니다.`));
 
 /** @param {Shell} shell @param {string} [reason] */
-export const pause = (shell, reason) => shell.send(say("Paused.", "멈췄습니다."), "POST", "/pause", undefined, reason);
+export const pause = (shell, reason) => shell.send(say("Paused.", "입장을 일시 중지했습니다."), "POST", "/pause", undefined, reason);
 
 /** @param {Shell} shell */
 export const resume = (shell) => shell.send(say("People are let in again.", "다시 입장합니다."), "POST", "/resume");
@@ -80,12 +80,12 @@ export async function close(shell) {
       say(`${unsold} will stay unsold, at the box office too.`, `남은 ${unsold}은 매표소에서도 팔 수 없습니다.`),
       held > 0 && say(`Who is inside can still pay for the ${kept} that they hold.`,
         `안에 있는 분은 잡아 둔 ${kept}을 계속 결제할 수 있습니다.`),
-      say("This can't be undone. A pause can.", "되돌릴 수 없습니다. 멈춤은 되돌릴 수 있습니다."),
+      say("This can't be undone. A pause can.", "되돌릴 수 없습니다. 입장 일시 중지는 되돌릴 수 있습니다."),
     ],
     fields: [reason.label],
     no: say("Go on selling", "계속 판매하기"),
     instead: {
-      pause: state === "open" && say("Pause instead", "대신 멈추기"),
+      pause: state === "open" && say("Pause instead", "대신 입장 일시 중지"),
       drain: ["open", "paused"].includes(state) && say("Only close the line…", "줄만 마감하기…"),
     },
     type: { count, label: say(`Type ${count}, the people who are sent home`, `돌려보낼 인원(${count})을 입력하세요`) },

@@ -2,21 +2,21 @@
 // A booking on its way to other seats. Until the button is pressed, the old ones stay its own.
 
 import { referenceOf } from "./booking-deeds.js";
+import { faresOf } from "./fares.js";
 import { acts, button, field, form, html, redraw } from "./markup.js";
 import { counted, say } from "./say.js";
-import { idsOf, namesOf, priceOf } from "./seat-deeds.js";
+import { idsOf, namesOf, totalOf } from "./seat-deeds.js";
 
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
-/** @param {Seat[]} seats */
-const pricesOf = (seats) => seats.map(({ price }) => `${price?.amount} ${price?.currency}`).sort().join();
-
 /**
  * @param {import("./shell.js").Shell} shell
- * @param {{booking: import("./booking-deeds.js").Booking, from: Seat[], look: (seat: Seat) => string}} what
+ * @param {{booking: import("./booking-deeds.js").Booking, from: Seat[], look: (seat: Seat) => string, list: import("./fares.js").PriceList}} what
  * @param {(seats: Seat[]) => unknown} ended Gets the seats that the booking has then
  */
-export function moving(shell, { booking, from, look }, ended) {
+export function moving(shell, { booking, from, look, list }, ended) {
+  /** @param {Seat[]} seats */
+  const pricesOf = (seats) => seats.map(({ id }) => faresOf(list, id)[0].price).map((price) => `${price?.amount} ${price?.currency}`).sort().join();
   /** @type {Seat[]} */
   let to = [];
   const count = counted(from.length, "seat", "석");
@@ -27,7 +27,7 @@ export function moving(shell, { booking, from, look }, ended) {
 
   function show() {
     const row = (/** @type {string} */ name, /** @type {Seat[]} */ seats) =>
-      html("tr", {}, html("th", { scope: "row" }, name), html("td", {}, namesOf(seats)), html("td", {}, priceOf(seats)));
+      html("tr", {}, html("th", { scope: "row" }, name), html("td", {}, namesOf(seats)), html("td", {}, totalOf(list, seats)));
     redraw(swap, row(say("Now", "지금"), from), row(say("Then", "변경"), to));
     agree.disabled = pricesOf(to) !== pricesOf(from) || to.every((seat) => from.includes(seat));
   }

@@ -4,6 +4,7 @@
 
 import { Refused, explained } from "./desk.js";
 import { showDock } from "./dock.js";
+import { overridden, priceListOf } from "./fares.js";
 import { hallOf } from "./hall-drawing.js";
 import { showLine } from "./line.js";
 import { byId, html } from "./markup.js";
@@ -45,8 +46,8 @@ export class Shell {
   list = new OpeningsList(this);
   /** @type {Status | null} */
   #status = null;
-  /** @type {Map<string, Promise<import("../seats/hall.js").Hall>>} */
-  #halls = new Map();
+  /** @type {Map<string, Promise<{hall: import("../seats/hall.js").Hall, prices: import("./fares.js").PriceList}>>} */
+  #plans = new Map();
   #seen = { opening: "", asOf: "", until: 0 };
   /** One stay on a screen; its looks follow each other, so that an old answer never wins.
    * @type {{mounted: import("./screens.js").Mounted | null, looking: Promise<void>}} */
@@ -128,7 +129,7 @@ export class Shell {
     if (opening === this.opening) return;
     const kept = doorShift.read();
     [this.#status, this.showings] = kept?.status?.opening === opening ? [kept.status, kept.showings] : [null, []];
-    [this.opening, this.reason, this.#halls, this.watch] = [opening, "", new Map(), new Watch(this)];
+    [this.opening, this.reason, this.#plans, this.watch] = [opening, "", new Map(), new Watch(this)];
     history.replaceState(null, "", this.link(this.screen, { ...Object.fromEntries(this.asked), opening }));
   }
 
@@ -240,14 +241,24 @@ export class Shell {
     this.watch.hurry();
   }
 
-  /** A plan never changes under its name. A stadium's takes as long as a file. @param {string} plan */
-  hall(plan) {
-    const halls = this.#halls;
-    const hall = halls.get(plan) ?? this.desk.file(this.#url(`/plans/${plan}`, { after: this.status.as_of }))
-      .then(async (file) => hallOf(JSON.parse(await file.text())));
-    halls.set(plan, hall);
-    hall.catch(() => halls.delete(plan));
-    return hall;
+  /** A plan never changes under its name. A stadium's takes as long as a file. @param {string} name */
+  plan(name) {
+    const plans = this.#plans;
+    const plan = plans.get(name) ?? this.desk.file(this.#url(`/plans/${name}`, { after: this.status.as_of }))
+      .then(async (file) => JSON.parse(await file.text())).then((read) => ({ hall: hallOf(read), prices: priceListOf(read) }));
+    plans.set(name, plan);
+    plan.catch(() => plans.delete(name));
+    return plan;
+  }
+
+  /** @param {string} plan */
+  async hall(plan) { return (await this.plan(plan)).hall; }
+
+  /** The ticket types of a hold's or booking's showing. Its plan is loaded only if a seat has a type.
+   * @param {{showing: string, places: import("./say.js").Place[]}} seated */
+  async ticketTypes({ showing, places }) {
+    const found = places.some((place) => place.ticket_type) && this.showings.find((one) => one.showing === showing);
+    return found ? overridden((await this.plan(found.plan)).prices, found.prices).ticket_types : [];
   }
 
   /** @param {string} path @param {Asked} asked @param {string} name */

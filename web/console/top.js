@@ -1,6 +1,7 @@
 // @ts-check
 // The top of the page: which opening, and the screens that the key may see.
 
+import { showFansLink } from "./links.js";
 import { button, byId, html, redraw } from "./markup.js";
 import { doorShift } from "./remembered.js";
 import { say, titled, when } from "./say.js";
@@ -14,7 +15,7 @@ function stateOf({ state, opens_at: opens, closes_at: closes, rehearsal }, zone)
     scheduled: say(`opens ${when(opens, zone)}`, `${when(opens, zone)} 오픈`),
     drawing: say("the order is drawn", "추첨 중"),
     open: say(`on sale until ${when(closes, zone)}`, `판매 중, ${when(closes, zone)}까지`),
-    paused: say("paused", "멈춤"),
+    paused: say("paused", "입장 일시 중지"),
     draining: say("the line is closed", "대기열 마감"),
     closed: say("closed", "종료"),
   }[state];
@@ -39,6 +40,8 @@ function showMenu(shell) {
   redraw(byId("openings"), [
     ...openings,
     shell.list.hasMore && button(say("Show closed ones", "종료된 오픈 보기"), more, { id: "closed" }),
+    shell.isLoaded && shell.may("see") && !shell.status.rehearsal
+      && button(say("The link for fans…", "관객에게 알릴 링크…"), () => showFansLink(shell.opening), { id: "fans-link" }),
     shell.may("manage") && html("a", { href: shell.link("new-opening") }, say("Make a new opening", "새 티켓 오픈 만들기")),
     button(say(`Sign out: ${shell.me.name}`, `로그아웃: ${shell.me.name}`), signOut, { id: "sign-out" }),
   ].map((item) => item && html("li", {}, item)));

@@ -1,10 +1,11 @@
 // The console in a real browser: halls, their seats and bookings, and showings that change.
 
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
-import { agree, books, goTo, known, looksWhole, says, signedIn } from "./console.mjs";
+import { agree, books, goTo, hallsWithTypes, holds, keyOf, known, looksWhole, says, signedIn } from "./console.mjs";
 import { largeHall, twoHalls } from "./halls.mjs";
-import { DESKTOP, PHONE, Service, done, launch, visitor } from "./service.mjs";
+import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, visitor } from "./service.mjs";
 
 let service;
 let browser;
@@ -78,13 +79,107 @@ test("staff see a sale as it happens, and hold, book, block, release and move se
   for (const name of ["hold", "extend"]) await deed(page, name);
   await says(page, "#answer", "Held for longer.");
   await deed(page, "release");
-  await says(page, "#seat", "Given back");
+  await says(page, "#seat", "Released");
   await deed(page, "book");
-  await enter(page, "dialog input", "till 17");
+  await enter(page, "dialog [name=payment]", "till 17");
   await page.click("#seat .facts a");
   await says(page, "#find", /is booked: Floor D1.*Staff booked this.*till 17/);
   await goTo(page, "keys");
   await says(page, "#acts", "blocked seats: evening: C1 C2 (a camera)");
+  await done(context);
+});
+
+test("the box office sells by ticket type at what was paid, cancels one seat, replaces a code and releases an unpaid hold", async () => {
+  const opening = await service.schedule({ opensInS: 0, halls: hallsWithTypes(), policy: { max_payment_s: 86_400 } });
+  const slow = await holds(service, opening, ["H1"]);
+  const payBy = new Date(Date.now() + 3_600_000).toISOString();
+  await service.operate("PUT", `${opening}/holds/${slow.hold}/payments/${randomUUID()}`, { pay_by: payBy }, MERCHANT_KEY);
+  await known(service, opening, "/holds", ({ holds: [held] }) => held?.pay_by);
+  const context = await visitor(browser, DESKTOP);
+  const page = await signedIn(context, service, { screen: "hall", opening, seat: "H1" }, await keyOf(service, "till", "box-office"));
+  await says(page, "#seat", "awaiting payment until");
+  await deed(page, "release");
+  await agree(page);
+  await is(page, "H1", "free");
+
+  await enter(page, "#named [name=seats]", "G1 G2 G3");
+  await deed(page, "hold");
+  await says(page, "#seat .facts", "Adult × 3");
+  await deed(page, "book");
+  await page.selectOption("[aria-label='Ticket type of G2']", { label: "Youth" });
+  await says(page, ".sale", "Total: ₩74,000");
+  await page.fill("[aria-label='Paid for G1']", "25,000");
+  await page.fill("[aria-label='Paid for G3']", "0");
+  await looksWhole(page, "console-sale-phone", PHONE.viewport);
+  await agree(page);
+  await says(page, "#seat .facts", /Adult × 2, Youth.*₩45,000/);
+  await deed(page, "ticket");
+  const link = await page.inputValue("dialog [name=link]");
+  await looksWhole(page, "console-ticket");
+  await page.emulateMedia({ media: "print" });
+  assert.deepEqual(await Promise.all([".ticket svg", "[name=link]", "#hall"].map((part) => page.isVisible(part))), [true, false, false]);
+  await page.emulateMedia({ media: "screen" });
+  await page.keyboard.press("Escape");
+
+  await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: link.split("#ticket=")[1], seats: ["G2"] });
+  await goTo(page, "find");
+  await enter(page, "#wanted", link);
+  await says(page, ".say .facts", "1 of 3");
+  for (const [id, warning, left] of [["G3", /^Floor G3 will be free.*no refund is due/, "G1, G2"], ["G2", /^Already checked in: Floor G2.*refund of ₩20,000/, "G1"]]) {
+    await page.click("[name=cancel-seat]");
+    await page.selectOption("dialog [name=seat]", id);
+    await says(page, "dialog ul", warning);
+    await agree(page);
+    await says(page, ".answer h2", `is booked: Floor ${left}.`);
+  }
+  const { refunds } = await known(service, opening, "/refunds", ({ total }) => total > 0);
+  assert.deepEqual(refunds.map(({ seats, amount }) => [seats, amount.amount]), [[["G2"], 20_000]]);
+
+  await page.click("[name=replace]");
+  await agree(page);
+  const { bookings: [{ reference }] } = await known(service, opening, "/bookings", ({ bookings }) => bookings[0].former_references?.length);
+  await says(page, ".answer h2", `${reference} is booked`);
+  await enter(page, "#wanted", link);
+  await says(page, "#answer.refused", "The code was replaced");
+  await goTo(page, "lists");
+  await says(page, "#lists tbody", "G1 (Adult)₩25,000");
+  await done(context);
+});
+
+test("prices and ticket types change for all showings of a hall, and are restored for one", async () => {
+  const halls = hallsWithTypes();
+  halls.showings.push({ ...halls.showings[0], showing: "matinee" });
+  const opening = await service.schedule({ opensInS: 0, halls });
+  await known(service, opening, "/showings");
+  const context = await visitor(browser, DESKTOP);
+  const page = await signedIn(context, service, { screen: "change", opening, showing: "evening" });
+  /** New prices make the form anew. */
+  const send = async () => {
+    const form = await page.$("#changed");
+    await page.click("[name=change]");
+    await form.waitForElementState("hidden");
+  };
+  await page.check("[value=prices]");
+  await page.fill("[name=amount][data-category=Prime]", "30000");
+  await page.click("[name=add-type]");
+  await page.keyboard.type("Senior");
+  await page.click("[name=change]");
+  await says(page, "#answer.refused", "A price for Senior is missing");
+  await page.fill(".ticket-types fieldset:last-of-type [data-category=Front]", "9000");
+  await page.check("[name=everywhere]");
+  await says(page, ".follows", /2 showings.*Adult: .*Prime ₩30,000.*Youth: Prime ₩20,000Senior: Front ₩9,000/);
+  await looksWhole(page, "console-prices-phone", PHONE.viewport);
+  await send();
+  await says(page, "#answer", "2 showings are changed");
+  const pays = async (showing, row) => (await books(service, opening, [`A${row}`, `G${row}`], { showing, types: showing === "matinee" ? { A5: "Senior" } : {} }))
+    .places.map(({ price }) => price.amount);
+  assert.deepEqual([await pays("evening", 5), await pays("matinee", 5)], [[18_000, 30_000], [9_000, 30_000]]);
+
+  await page.check("[value=prices]");
+  await page.check("[name=reset]");
+  await send();
+  const { showings } = await known(service, opening, "/showings");
+  assert.deepEqual(showings.filter(({ prices }) => prices?.category_prices).map(({ showing }) => showing), ["matinee"]);
   await done(context);
 });
 
@@ -108,7 +203,7 @@ test("a caller is found by reference, payment, ticket and seat; their booking is
   await page.click("[name=cancel]");
   await says(page, "dialog", "B2 will be free again");
   await agree(page);
-  await says(page, ".answer h2", "₩18,000 is to be paid back");
+  await says(page, ".answer h2", "₩18,000 will be refunded");
   await known(service, opening, "", ({ seats }) => seats.booked === 1);
   await page.click("[data-language=ko]");
   await page.click("[name=refund]");
@@ -124,7 +219,7 @@ test("a showing is corrected, given more seats, postponed by the venue's clock, 
   const opening = await service.schedule({ opensInS: 1, halls });
   await Promise.all(["A1", "A2"].map((id) => books(service, opening, [id], { showing: "late" })));
   const late = ({ showings }) => showings.find(({ showing }) => showing === "late");
-  const becomes = async (holds) => late(await known(service, opening, "/showings", (all) => holds(late(all))));
+  const becomes = async (fits) => late(await known(service, opening, "/showings", (all) => fits(late(all))));
   const context = await visitor(browser, { ...DESKTOP, timezoneId: "Asia/Seoul" });
   const page = await signedIn(context, service, { screen: "change", opening, showing: "late" });
   /** Another plan makes the form anew. */
@@ -134,9 +229,10 @@ test("a showing is corrected, given more seats, postponed by the venue's clock, 
     await form.waitForElementState("hidden");
   };
   await page.fill('[name="titles.ko"]', "홍대 2관");
+  await page.fill("[name=region]", "Seoul");
   await replans(() => enter(page, "[name=hall]", "The studio"));
   const corrected = await becomes(({ plan }) => plan !== "small");
-  assert.deepEqual(corrected.titles, { de: "Saal 2", ko: "홍대 2관" });
+  assert.deepEqual([corrected.titles, corrected.region], [{ de: "Saal 2", ko: "홍대 2관" }, "Seoul"]);
   assert.equal((await known(service, opening, `/plans/${corrected.plan}`)).seating.name, "The studio");
 
   await page.check("[value=plan]");
@@ -165,7 +261,7 @@ test("a showing is corrected, given more seats, postponed by the venue's clock, 
 
   await page.check("[value=cancel]");
   await page.click("[name=change]");
-  await says(page, "dialog", /2 bookings will be cancelled.*₩36,000 must go back.*Type 2/);
+  await says(page, "dialog", /2 bookings will be cancelled.*Refunds of up to ₩36,000.*Type 2/);
   await agree(page);
   await becomes(({ cancelled }) => cancelled);
   await page.check("[value=reopen]");

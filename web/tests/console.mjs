@@ -1,7 +1,8 @@
 // What staff do in the console, and visitors beside it, in the tests of its screens.
 
 import { createHash, randomBytes, randomUUID } from "node:crypto";
-import { KEY, looksWell, open } from "./service.mjs";
+import { twoHalls } from "./halls.mjs";
+import { KEY, MERCHANT_KEY, looksWell, open } from "./service.mjs";
 
 const PATIENCE_MS = 60_000;
 
@@ -49,12 +50,12 @@ export async function looksWhole(page, name, { width } = page.viewportSize()) {
   await page.setViewportSize(before);
 }
 
-/** What an operator reads of an opening, once it `holds`. */
-export async function known(service, opening, path = "", holds = () => true) {
+/** What an operator reads of an opening, once it `fits`. */
+export async function known(service, opening, path = "", fits = () => true) {
   for (const until = Date.now() + PATIENCE_MS; ;) {
     const answer = await fetch(`${service.base}/v1/openings/${opening}${path}`, { headers: { authorization: `Bearer ${KEY}` } });
     const document = await answer.json();
-    if (answer.ok && holds(document)) return document;
+    if (answer.ok && fits(document)) return document;
     if (Date.now() > until) throw new Error(`${path} stays ${JSON.stringify(document)}`);
     await new Promise((done) => setTimeout(done, 50));
   }
@@ -69,12 +70,33 @@ export async function joins(service, opening) {
   return { ticket, asks };
 }
 
-/** Somebody who waits for their turn and books, where visitors confirm themselves. */
-export async function books(service, opening, seats, { showing = "evening", payment = "none" } = {}) {
+/** Somebody who waits for their turn and holds seats. */
+export async function holds(service, opening, seats, { showing = "evening", types } = {}) {
   const { ticket, asks } = await joins(service, opening);
   await known(service, opening, `/tickets/${ticket}`, ({ state }) => state === "admitted");
   const hold = randomUUID();
   await asks("PUT", `tickets/${ticket}/entry`);
-  await asks("PUT", `holds/${hold}`, { showing, seats });
-  return { ticket, asks, ...await asks("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: payment }) };
+  await asks("PUT", `holds/${hold}`, { showing, seats, ticket_types: types });
+  return { ticket, asks, hold };
+}
+
+/** Somebody who also books them: by themselves, or with a `payment` that the shop confirms. */
+export async function books(service, opening, seats, { payment, ...how } = {}) {
+  const { ticket, asks, hold } = await holds(service, opening, seats, how);
+  const [path, body] = [`bookings/${randomUUID()}`, { hold, payment_reference: payment ?? "none" }];
+  return { ticket, asks, ...await (payment ? service.operate("PUT", `${opening}/${path}`, body, MERCHANT_KEY) : asks("PUT", path, body)) };
+}
+
+/** Two halls, of which the large one sells its Prime seats also at a youth price. */
+export function hallsWithTypes() {
+  const halls = twoHalls();
+  const youth = { name: "Youth", titles: { ko: "청소년" }, category_prices: { Prime: { amount: 20_000, currency: "KRW" } } };
+  halls.details.large.ticket_types = [{ name: "Adult", titles: { ko: "성인" } }, youth];
+  return halls;
+}
+
+/** A new API key of this role. */
+export async function keyOf(service, name, role) {
+  const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };
+  return (await (await fetch(`${service.base}/v1/keys`, { method: "POST", headers, body: JSON.stringify({ name, role }) })).json()).key;
 }

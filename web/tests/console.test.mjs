@@ -96,7 +96,7 @@ test("an opening is given its round, a hall, a showing and other times; closing 
   await page.setInputFiles("[name=seating]", { name: "annex.json", mimeType: "text/plain", buffer: Buffer.from(JSON.stringify(annex)) });
   await submit(page, "plan");
   await act(page, "added a plan: annex");
-  for (const [name, value] of Object.entries({ showing: "late", title: "The late one", starts_at: "2031-05-01T22:00", plan: "nowhere" })) {
+  for (const [name, value] of Object.entries({ showing: "late", title: "The late one", starts_at: "2031-05-01T22:00", venue: "Lumen", plan: "nowhere" })) {
     await page.fill(`#showing [name=${name}]`, value);
   }
   await submit(page, "showing");
@@ -108,15 +108,17 @@ test("an opening is given its round, a hall, a showing and other times; closing 
   await page.fill("#showing [name=plan]", "annex");
   await submit(page, "showing");
   await act(page, "added a showing: late");
-  await known(service, opening, "", ({ seats }) => seats.free === 2);
+  await known(service, opening, "", ({ seats, showings }) => seats.free === 2 && showings[0].venue === "Lumen");
 
   await page.fill("#times [name=title]", "By hand, <b>later</b>");
+  await page.fill("[name=poster]", "https://example.com/poster.jpg");
   await page.fill("[name=drains_at]", await page.inputValue("[name=closes_at]"));
   // An empty line would close as soon as it is drained.
   await Promise.all([joins(service, opening), joins(service, opening)]);
   await submit(page, "times");
   await says(page, "#name", "By hand, <b>later</b>");
   const changed = await known(service, opening);
+  assert.equal(changed.poster, "https://example.com/poster.jpg");
   assert.equal(Date.parse(changed.drains_at), Math.floor(closes / 1_000) * 1_000);
   assert.equal(Date.parse(changed.closes_at), closes, "what was not typed is as exact as before");
   await looksWhole(page, "console-forms");
@@ -206,7 +208,7 @@ test("the keyboard reaches everything, closed openings come a page at a time, an
     await page.keyboard.press("Tab");
     reached.add(await page.evaluate(() => document.activeElement.name || document.activeElement.textContent));
   }
-  const wanted = ["Keys", "capacity", "All rules", "count", "Title and times", "Add a showing", "Add a hall's plan", "pause", "message", "close"];
+  const wanted = ["Keys", "capacity", "All rules", "count", "Title, poster and times", "Add a showing", "Add a hall's plan", "pause", "message", "close"];
   assert.deepEqual(wanted.filter((name) => !reached.has(name)), [], [...reached].join(", "));
   await page.keyboard.press("Space");
   await says(page, "dialog", "This is a rehearsal");

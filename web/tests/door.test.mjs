@@ -7,19 +7,16 @@ import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { books, known, says, signedIn } from "./console.mjs";
-import { twoHalls } from "./halls.mjs";
+import { agree, books, hallsWithTypes, keyOf, known, says, signedIn } from "./console.mjs";
 import { atDoor, spreadsheet, toList } from "./office.mjs";
-import { DESKTOP, KEY, PHONE, Service, done, launch, looksWell, visitor } from "./service.mjs";
+import { DESKTOP, PHONE, Service, done, launch, looksWell, visitor } from "./service.mjs";
 
 let [service, browser, doorKey, film] = [];
 before(async () => {
   service = await Service.start({ USHER_PAGES__QR_READER: fileURLToPath(new URL("node_modules/qr", import.meta.url)) });
   film = join(service.dir, "camera.y4m");
   browser = await launch(["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${film}`]);
-  const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };
-  const made = await fetch(`${service.base}/v1/keys`, { method: "POST", headers, body: JSON.stringify({ name: "north", role: "door" }) });
-  doorKey = (await made.json()).key;
+  doorKey = await keyOf(service, "north", "door");
 });
 after(() => Promise.all([browser?.close(), service?.stop()]));
 
@@ -51,7 +48,7 @@ async function cable(t) {
 }
 
 async function onSale() {
-  const opening = await service.schedule({ opensInS: 0, halls: twoHalls() });
+  const opening = await service.schedule({ opensInS: 0, halls: hallsWithTypes() });
   await known(service, opening, "", ({ state }) => state === "open");
   return opening;
 }
@@ -62,15 +59,22 @@ async function guest(opening, seats, how) {
   return { ...booked, ...await booked.asks("POST", `bookings/${booked.booking}/code`) };
 }
 
+/** Corrects the last scan: only these seats have come. */
+async function only(page, ...seats) {
+  await page.click("[name=some]");
+  for (const seat of seats) await page.check(`[name=here][value=${seat}]`);
+  await agree(page);
+}
+
 test("a ticket before the camera lets its guests in once, whichever door", async () => {
   const opening = await onSale();
-  const [pair, late] = await Promise.all([guest(opening, ["G7", "G8"]), guest(opening, ["A1"], { showing: "late" })]);
+  const [pair, late] = await Promise.all([guest(opening, ["G7", "G8"], { types: { G8: "Youth" } }), guest(opening, ["A1"], { showing: "late" })]);
   hold(pair);
   const contexts = [await visitor(browser, { ...PHONE, permissions: ["camera"] }), await visitor(browser, DESKTOP)];
   const [phone, desk] = await Promise.all(contexts.map((context) => signedIn(context, service, { screen: "door", opening }, doorKey)));
   await phone.fill("[name=door]", "2번 문");
   await phone.click("[name=camera]");
-  await says(phone, "[data-result=admitted]", /2명 입장.*G7, G8/);
+  await says(phone, "[data-result=admitted]", /2명 입장.*G7, G8성인, 청소년/);
   await looksWell(phone, "door-admitted");
   await says(desk, ".in", "2 of 2 are in");
   assert.equal(await phone.getAttribute(".result", "data-result"), "admitted", "a ticket that stays in sight is no second guest");
@@ -82,8 +86,15 @@ test("a ticket before the camera lets its guests in once, whichever door", async
   assert.equal(await atDoor(desk, pair.reference.toLowerCase().replace("-", " ")), "already");
   await says(desk, ".result", "2번 문");
   await looksWell(desk, "door-already");
+  await desk.click("[name=undo]");
+  await agree(desk);
+  await says(desk, ".in", "0 of 2 are in");
+  assert.equal(await atDoor(desk, pair.code), "admitted");
+  await only(desk, "G8");
+  await says(desk, ".result", /^Let 1 in.*G8Youth.*1 of 2 in/);
+  await known(service, opening, "/bookings?showing=evening", ({ bookings }) => bookings[0].check_ins[0]?.seats.join() === "G8");
   await desk.click("[href$='by=seat']");
-  await says(desk, ".ticks", `☑G8${pair.reference}`);
+  await says(desk, ".ticks", `☐G7${pair.reference}Adult☑G8${pair.reference}Youth`);
   await done(...contexts);
 });
 
@@ -122,7 +133,49 @@ test("without a network a door goes on alone, over a reload, and later shows who
   assert.deepEqual(await page.locator(".twice b").allTextContents(), [twice.reference]);
   await says(page, ".twice", /south.*north/);
   await says(page, ".unjust", new RegExp(`${cancelledLater.reference}.*Cancelled`));
+  await known(service, opening, `/bookings/${cancelledLater.booking}`, ({ check_ins: entries }) => entries.length === 1);
   await looksWell(page, "door-back");
+  await done(context);
+});
+
+test("offline, a party arrives separately, a scan is undone, and a replaced code is refused", async (t) => {
+  const [opening, way] = await Promise.all([onSale(), cable(t)]);
+  const [party, leaked, mistaken] = await Promise.all([
+    guest(opening, ["D1", "D2", "D3"], { types: { D2: "Youth" } }), guest(opening, ["E1"]), guest(opening, ["F1"]),
+  ]);
+  const { reference } = await service.operate("DELETE", `${opening}/bookings/${leaked.booking}/code`);
+  await known(service, opening, `/bookings?reference=${reference}`, ({ total }) => total === 1);
+  const context = await visitor(browser, { ...PHONE, locale: "en-US" });
+  const page = await signedIn(context, way, { screen: "door", opening }, doorKey);
+  await says(page, ".in", "0 of 5 are in");
+  assert.equal(await atDoor(page, leaked.code), "replaced");
+  assert.equal(await atDoor(page, mistaken.code), "admitted");
+
+  way.isCut = true;
+  await page.click("[name=undo]");
+  await says(page, ".result", "Check-in undone");
+  // Booked after the list was read, and too large for its code to name every seat.
+  const [hold, seats] = [randomUUID(), [..."BCGHIJK"].flatMap((row) => Array.from({ length: 18 }, (_, i) => `${row}${i + 1}`))];
+  await service.operate("PUT", `${opening}/holds/${hold}`, { showing: "evening", seats });
+  const group = await service.operate("PUT", `${opening}/bookings/${randomUUID()}`, { hold, payment_reference: "school" });
+  assert.equal(await atDoor(page, (await service.operate("POST", `${opening}/bookings/${group.booking}/code`)).code), "admitted");
+  await says(page, ".result", "Let 126 in");
+  for (const shown of [leaked.code, leaked.reference]) assert.equal(await atDoor(page, shown), "replaced");
+  assert.equal(await atDoor(page, party.code), "admitted");
+  await only(page, "D2");
+  await says(page, ".result", /^Let 1 in.*D2Youth.*1 of 3 in/);
+  assert.equal(await atDoor(page, party.code), "admitted");
+  await says(page, ".result", /^Let 2 in.*D1, D3Adult × 2.*3 of 3 in/);
+  assert.equal(await atDoor(page, party.code), "already");
+  await says(page, ".in", "129 of 131 are in");
+
+  way.isCut = false;
+  await page.waitForSelector(".net[data-alone=false]");
+  await says(page, ".in", "129 of 131 are in");
+  assert.equal(await page.locator(".twice, .unjust").count(), 0);
+  const { bookings } = await known(service, opening, "/bookings");
+  const entries = ({ booking }) => bookings.find((one) => one.booking === booking).check_ins.map((entry) => entry.seats);
+  assert.deepEqual([party, mistaken, group].map(entries), [[["D2"], ["D1", "D3"]], [], [[]]]);
   await done(context);
 });
 
@@ -147,7 +200,7 @@ test("a list comes in pages, is saved as it is filtered, and is printed for the 
   await page.selectOption("#lists [name=state]", "cancelled");
   await says(page, ".pages", "1 to 1 of 1");
   await says(page, "#lists tbody", "<i>paid</i>cancelled");
-  assert.deepEqual((await spreadsheet(page)).map(({ reference }) => reference), [gone.reference]);
+  for (const format of ["csv", "xlsx"]) assert.deepEqual((await spreadsheet(page, format)).map(({ reference }) => reference), [gone.reference]);
 
   await toList(page, "doors");
   await page.click("[href$='showing=evening&by=seat']");

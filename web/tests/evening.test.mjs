@@ -19,8 +19,8 @@ const VENUES = {
     device: DESKTOP, zone: "Europe/Berlin", offset: "+01:00", title: "Nordlicht über Köln",
     currency: "EUR", prices: "Front;19,50\r\nStandard;50\r\n", front: 19.5, standard: 50,
     words: {
-      worth: "24 seats, €834.00", held: "every rule held", delivered: "Every message was delivered", due: "1 payment must go back, €50.00",
-      settled: "No payment must go back", admitted: "Let 2 in", sold: "3 of 24 seats sold", revenue: "€119.50", empty: "1 booked seat stayed empty",
+      worth: "24 seats, €834.00", held: "every rule held", delivered: "Every message was delivered", due: "1 refund due, €50.00",
+      settled: "No refunds due", admitted: "Let 2 in", sold: "3 of 24 seats sold", revenue: "€119.50", empty: "1 booked seat stayed empty",
     },
   },
   ko: {
@@ -87,6 +87,7 @@ async function make({ page, language, venue, look }) {
   await look("prices");
   await page.click("[rel=next]");
   await page.fill("[name=capacity]", "10");
+  await page.check("[name=payment]");
   await look("rules");
 }
 
@@ -100,6 +101,11 @@ async function rehearseAndPublish({ page, service, venue, look }) {
   assert.deepEqual((await (await fetch(`${service.base}/v1/openings`)).json()).openings, []);
   await page.click("[rel=next]");
   await page.click("[name=publish]");
+  // No payment page is set: the test plays the shop.
+  await agree(page);
+  await page.waitForSelector("dialog [name=link]");
+  await page.keyboard.press("Escape");
+  await page.waitForSelector("#call[data-call=unpayable]");
   await page.waitForSelector("body[data-state=scheduled] #tonight");
 }
 

@@ -2,11 +2,10 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { agree, goTo, known, says, signIn, signedIn } from "./console.mjs";
+import { agree, goTo, hallsWithTypes, known, says, signIn, signedIn } from "./console.mjs";
 import { twoHalls } from "./halls.mjs";
 import { drop, toStep, utf16 } from "./office.mjs";
 import { DESKTOP, KEY, PHONE, Service, done, launch, looksWell, visitor } from "./service.mjs";
-import { priceOf } from "../console/draft.js";
 import { instants } from "../console/venue-time.js";
 
 let [service, browser] = [];
@@ -29,14 +28,8 @@ test("a time on a venue's clock is one moment, none, or two", () => {
   assert.deepEqual(utc("", "UTC"), []);
 });
 
-test("a typed price is in whole euros or won, and none where it could be misread", () => {
-  const amounts = (currency, ...texts) => texts.map((text) => priceOf(text, currency)?.amount ?? null);
-  assert.deepEqual(amounts("EUR", "50", "19,9", " 19.99 ", "0", "1.000", "1,000.00", "-5", "1e3"), [5_000, 1_990, 1_999, 0, null, null, null, null]);
-  assert.deepEqual(amounts("KRW", "27000", "27.000", "27,000"), [27_000, null, null]);
-});
-
 test("a draft names what it lacks, outlasts a reload, and is published as it was typed", async () => {
-  const earlier = await service.schedule({ halls: twoHalls() });
+  const earlier = await service.schedule({ halls: hallsWithTypes() });
   await known(service, earlier);
   const context = await visitor(browser, { ...DESKTOP, timezoneId: "America/Los_Angeles" });
   const page = await signedIn(context, service, { screen: "new-opening" });
@@ -45,6 +38,7 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
   await page.fill("[name=id]", earlier);
   await says(page, ".steps", "is taken");
   await page.fill("[name=id]", "");
+  await page.fill("[name=poster]", "https://example.com/flute.jpg");
 
   await toStep(page, "when");
   await page.selectOption("[name=zone]", "Europe/Berlin");
@@ -72,6 +66,10 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
   await page.selectOption("[name=earlier]", earlier);
   await page.click(".earlier [value=large]");
   await page.fill("[data-hall=large] [name=starts]", `${YEAR}-12-02T19:30`);
+  await page.fill("[data-hall=large] [name=ends]", `${YEAR}-12-02T19:00`);
+  await says(page, ".steps", "must end after it begins");
+  await page.fill("[data-hall=large] [name=ends]", `${YEAR}-12-02T22:00`);
+  await page.fill("[data-hall=large] [name=venue]", "Oper");
 
   await toStep(page, "prices");
   await page.selectOption("[data-hall=studio] [name=currency]", "EUR");
@@ -79,6 +77,11 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
   await says(page, "[data-hall=studio] td", "€19.50");
   await says(page, ".steps", "is missing or unclear");
   await page.fill("[data-hall=studio] [aria-label=Standard]", "50");
+  await page.click("[data-hall=studio] [name=add-type]");
+  await page.keyboard.type("Child");
+  await says(page, ".steps", "A price for Child is missing");
+  await page.fill("[data-hall=studio] [data-category=Front]", "9,50");
+  assert.equal(await page.inputValue("[data-hall=large] [data-category=Prime]"), "20000");
   await drop(page, "[data-hall=large]", "won.csv", "Prime;31.000\n");
   await says(page, "ul.fault", "won.csv, line 1");
   await looksWell(page, "new-opening-prices");
@@ -94,7 +97,10 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
   await page.reload();
   await signIn(page, KEY);
   assert.equal((await fetch(`${service.base}/v1/openings/zauberflote-b`)).status, 404);
+  await says(page, ".warnings", "Fans book without paying online");
   await page.click("[name=publish]");
+  assert.equal(await page.inputValue("dialog [name=link]"), `${service.base}/openings/zauberflote-b`);
+  await page.keyboard.press("Escape");
   await says(page, "h1", "Zauberflöte <b>");
 
   const published = (path) => known(service, "zauberflote-b", path);
@@ -104,11 +110,16 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
     ["large 12-02T18:30 Europe/Berlin", "studio 12-01T18:30 Europe/Berlin"]);
   const euros = (amount) => ({ amount, currency: "EUR" });
   assert.deepEqual([studio.details.category_prices, studio.details.seat_prices], [{ Front: euros(1_950), Standard: euros(5_000) }, { A1: euros(500) }]);
+  assert.deepEqual(studio.details.ticket_types, [{ name: "Adult", titles: { ko: "성인" } }, { name: "Child", category_prices: { Front: euros(950) } }]);
+  assert.deepEqual(large.details.ticket_types, hallsWithTypes().details.large.ticket_types);
+  const { venue, ends_at: ends } = showings.find(({ plan }) => plan === "large");
+  assert.deepEqual([status.poster, venue, Date.parse(ends)], ["https://example.com/flute.jpg", "Oper", Date.parse(`${YEAR}-12-02T21:00Z`)]);
   assert.deepEqual(studio.details.kinds, { D1: "wheelchair", D6: "wheelchair" });
   assert.deepEqual([large.details.category_prices.Prime.amount, large.details.category_prices.Front.amount, large.details.blocked], [31_000, 18_000, { A18: "broken" }]);
-  // Every rule that nobody touched is usher's own default.
+  // Every rule that nobody touched is usher's own default, but for the safe ones: no shop is set up here.
   const policyOf = async (opening) => (await (await fetch(`${service.base}/v1/openings/${opening}/policy`, { headers: { authorization: `Bearer ${KEY}` } })).json()).policy;
-  assert.deepEqual(await policyOf("zauberflote-b"), { ...await policyOf(earlier), payment: "merchant", hold_for_s: 420, join: "claim" });
+  assert.deepEqual(await policyOf("zauberflote-b"),
+    { ...await policyOf(earlier), payment: "none", only_while_seats_last: true, sold_until_s: 0, hold_for_s: 420, join: "claim" });
   await goTo(page, "new-opening");
   assert.equal(await page.locator(".drafts").count(), 0);
   await done(context);

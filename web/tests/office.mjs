@@ -27,8 +27,8 @@ export async function toList(page, list) {
 }
 
 /** The list on the screen, saved and opened as a spreadsheet: an object for each row. */
-export async function spreadsheet(page) {
-  const [download] = await Promise.all([page.waitForEvent("download"), page.click("[name=csv]")]);
+export async function spreadsheet(page, format = "csv") {
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click(`[name=${format}]`)]);
   const [sheet] = Object.values(read(readFileSync(await download.path())).Sheets);
   const formula = Object.values(sheet).find((cell) => cell.f);
   if (formula) throw new Error(`a spreadsheet would work out ${formula.f}`);
