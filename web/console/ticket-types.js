@@ -66,7 +66,7 @@ export function typesEditor(types, categories, keepsDefault = false) {
     field(say("In Korean (optional)", "한국어 이름 (선택)"),
       html("input", { name: "type-ko", ...NAME, value: type.titles.ko, oninput: ({ target }) => { type.titles.ko = target.value; } })),
     at > 0 && categories.map((category) =>
-      field(category, amountInput(type.amounts, category, { name: "type-amount", "data-category": category, placeholder: say("not sold", "판매 안 함") }))),
+      field(category, amountInput(type.amounts, category, { name: "type-amount", "data-category": category, placeholder: say("not sold", "미판매") }))),
     (at > 0 || (types.length === 1 && !keepsDefault))
       && button(say("Remove", "삭제"), restructure(() => types.splice(at, 1), "[name=add-type]"), { name: "remove-type" }));
 

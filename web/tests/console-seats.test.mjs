@@ -108,8 +108,9 @@ test("the box office sells by ticket type at what was paid, cancels one seat, re
   await deed(page, "book");
   await page.selectOption("[aria-label='Ticket type of G2']", { label: "Youth" });
   await says(page, ".sale", "Total: ₩74,000");
+  await page.click("[name=complimentary]");
   await page.fill("[aria-label='Paid for G1']", "25,000");
-  await page.fill("[aria-label='Paid for G3']", "0");
+  await page.fill("[aria-label='Paid for G2']", "20000");
   await looksWhole(page, "console-sale-phone", PHONE.viewport);
   await agree(page);
   await says(page, "#seat .facts", /Adult × 2, Youth.*₩45,000/);

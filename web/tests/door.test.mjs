@@ -173,6 +173,7 @@ test("offline, a party arrives separately, a scan is undone, and a replaced code
   await page.waitForSelector(".net[data-alone=false]");
   await says(page, ".in", "129 of 131 are in");
   assert.equal(await page.locator(".twice, .unjust").count(), 0);
+  await known(service, opening, `/bookings/${party.booking}`, ({ check_ins: made }) => made.length === 2);
   const { bookings } = await known(service, opening, "/bookings");
   const entries = ({ booking }) => bookings.find((one) => one.booking === booking).check_ins.map((entry) => entry.seats);
   assert.deepEqual([party, mistaken, group].map(entries), [[["D2"], ["D1", "D3"]], [], [[]]]);
@@ -201,6 +202,10 @@ test("a list comes in pages, is saved as it is filtered, and is printed for the 
   await says(page, ".pages", "1 to 1 of 1");
   await says(page, "#lists tbody", "<i>paid</i>cancelled");
   for (const format of ["csv", "xlsx"]) assert.deepEqual((await spreadsheet(page, format)).map(({ reference }) => reference), [gone.reference]);
+  const problem = { type: "urn:usher:problem:invalid", title: "Invalid field value", field: "format", detail: "this build has no xlsx" };
+  await page.route(/format=xlsx/, (route) => route.fulfill({ status: 422, json: problem }));
+  await page.click("[name=xlsx]");
+  await says(page, "#answer.refused", problem.detail);
 
   await toList(page, "doors");
   await page.click("[href$='showing=evening&by=seat']");
