@@ -72,7 +72,9 @@ class SharedSource extends EventTarget {
     };
     // A lock cannot be stolen and waited for at once.
     const asked = how.steal ? how : { signal };
-    navigator.locks.request(this.name, asked, lead).catch(() => {
+    navigator.locks.request(this.name, asked, lead).catch((/** @type {DOMException} */ refusal) => {
+      // A browser that blocks site data refuses every lock: this tab has a stream of its own.
+      if (refusal.name !== "AbortError") return void lead();
       // Closed before its turn came, or taken by a tab that is awake.
       this.#source?.close();
       this.#source = null;
