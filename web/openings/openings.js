@@ -3,7 +3,7 @@
 import { current } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
 import { dress, organiser } from "../shared/organiser.js";
-import { called, moment } from "../shared/words.js";
+import { called, localMoment } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);
 
@@ -16,7 +16,7 @@ function row(opening) {
   const [item, link, when] = ["li", "a", "span"].map((name) => document.createElement(name));
   link.href = `/openings/${encodeURIComponent(opening.opening)}`;
   link.textContent = called(tag, opening);
-  when.textContent = moment(tag, Date.parse(opening.opens_at));
+  when.textContent = localMoment(tag, Date.parse(opening.opens_at));
   link.append(when);
   item.append(link);
   return item;

@@ -42,7 +42,7 @@ export class Auditorium {
     if (!looks || !this.showing) this.#choose();
   }
 
-  /** Staff may have given the showing another hall, or put the house's seats on sale. */
+  /** Staff may have given the showing another hall, changed its prices, or put the house's seats on sale. */
   #changed() {
     const shown = this.showingOf(this.showing);
     if (!shown) return;
@@ -50,20 +50,32 @@ export class Auditorium {
       this.showing = null;
       return void this.look(shown.showing);
     }
+    this.#reprice();
     const touched = [...this.#released, ...shown.released ?? []];
     this.#released = new Set(shown.released);
     if (touched.length > 0) this.#told(this.#seatFeed, touched);
   }
 
-  /** The showing that was looked at before, if it is sold; else the first that is. */
+  /** Showings with the same plan share a hall, which has the prices of the one that is looked at. */
+  #reprice() { this.hall?.reprice(this.showingOf(this.showing).prices); }
+
+  /** The showing that was looked at before, even if it is no longer sold: only the visitor changes it. Else the
+   * first that is sold. */
   #choose() {
     const { list } = this.#showings;
     const sold = list.filter((shown) => !this.isOver(shown));
-    const known = [this.showing, this.session.recall("showing")].find((name) => sold.some(({ showing }) => showing === name));
+    const known = [this.showing, this.session.recall("showing")].find((name) => this.showingOf(name));
     this.look(this.#looks ? known ?? (sold[0] ?? list[0])?.showing ?? null : null);
   }
 
   isOver(shown) { return isOver(shown, this.#status, this.session.now()); }
+  /** Whether the showing that is looked at is cancelled or no longer sold. */
+  get isOff() {
+    const shown = this.showingOf(this.showing);
+    return Boolean(shown) && this.isOver(shown);
+  }
+  get isAllCancelled() { return this.showings.length > 0 && this.showings.every(({ cancelled }) => cancelled); }
+  /** @returns {import("./showings.js").Showing | undefined} */
   showingOf(name) { return this.showings.find(({ showing }) => showing === name); }
 
   /** Looks at another showing. */
@@ -105,6 +117,7 @@ export class Auditorium {
     this.#left = null;
     if (this.hall) return void this.onSeats(hall.seatsOf(ids));
     this.hall = hall;
+    this.#reprice();
     this.onHall();
   }
 
@@ -139,6 +152,8 @@ export class Auditorium {
     }
     return this.#left;
   }
+
+  get free() { return this.left.reduce((sum, left) => sum + left, 0); }
 
   /** What a refusal says of seats: the drawing may be behind it, and is never ahead. */
   correct(seats) {

@@ -21,13 +21,14 @@ function folded(line) {
 }
 
 /**
- * @param {{id: string, title: string, where: string, note: string, startsAt: number, now: number}} entry
+ * @param {{id: string, title: string, where: string, note: string, startsAt: number, endsAt: number | null, now: number}} entry
  * @returns {string}
  */
-export function calendar({ id, title, where, note, startsAt, now }) {
+export function calendar({ id, title, where, note, startsAt, endsAt, now }) {
   const lines = [
     "BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//usher//booking//EN", "BEGIN:VEVENT", `UID:${id}`, `DTSTAMP:${utc(now)}`,
-    `DTSTART:${utc(startsAt)}`, `SUMMARY:${escaped(title)}`, `LOCATION:${escaped(where)}`, `DESCRIPTION:${escaped(note)}`,
+    `DTSTART:${utc(startsAt)}`, ...(endsAt ? [`DTEND:${utc(endsAt)}`] : []),
+    `SUMMARY:${escaped(title)}`, `LOCATION:${escaped(where)}`, `DESCRIPTION:${escaped(note)}`,
     "END:VEVENT", "END:VCALENDAR", "",
   ];
   return lines.map(folded).join("\r\n");

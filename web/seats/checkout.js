@@ -2,18 +2,22 @@
 // cancelling, and what time brings by itself.
 
 import { Holds } from "./holds.js";
+import { Purchase } from "./purchase.js";
 import { Problem } from "../shared/session.js";
 import { goOn } from "../shared/onward.js";
-import { clock, list } from "../shared/words.js";
+import { clock } from "../shared/words.js";
 
 /** A hold's end is told once, so long before. */
 const LAST_MS = 60_000;
 /** A payment at the merchant's is asked for at most so often. */
 const PAYMENT_EVERY_MS = 5_000;
+/** Bookings and slow payments change seldom, and many pages stay open with one. */
+const REVIEW_EVERY_MS = 30_000;
 
 export class Checkout {
   busy = false;
   #asked = 0;
+  #reviewed = Date.now();
   #warned = new Set();
 
   /** `page` is the seat window: it is told what to show, and says. */
@@ -22,10 +26,7 @@ export class Checkout {
     this.holds = new Holds(session, page.onTrouble);
   }
 
-  #names({ showing, seats }) {
-    const hall = this.page.auditorium.knownHall(showing);
-    return list(this.page.tag, hall ? hall.seatsOf(seats).map(({ label }) => label) : seats);
-  }
+  #names(kept) { return new Purchase(this.page, kept, this.page.auditorium).names; }
 
   /** One thing at a time; what is refused is told where it happened. */
   async doing(act, onRefused = () => false) {
@@ -58,9 +59,14 @@ export class Checkout {
       "too-many-choices": () => words.tooOften,
       "no-more-extensions": () => words.noMoreTime,
       "hold-over": () => words.over,
+      "already-in": () => words.alreadyIn,
+      "payment-under-way": () => words.paymentUnderWay,
     };
-    this.page.notice(texts[problem.kind]?.() ?? `${words.refused} ${tag === "en" ? problem.message : ""}`.trim());
+    const text = problem.document.field?.startsWith("ticket_types") ? words.typeGone : texts[problem.kind]?.();
+    this.page.notice(text ?? `${words.refused} ${tag === "en" ? problem.message : ""}`.trim());
     if (["gone", "not-inside", "wrong-state"].includes(problem.kind)) await this.page.onTicket(problem.document.as_of);
+    // On a phone, the ticket's buttons are far below the notice.
+    document.getElementById("seat-notice").scrollIntoView({ block: "nearest" });
     await Promise.all(this.holds.live.map((kept) => this.look(kept)));
   }
 
@@ -71,6 +77,8 @@ export class Checkout {
     this.page.onHeld(kept);
     this.page.say(this.page.words.heldNow(this.#names(kept)));
   }
+
+  changeType(kept, seat, type) { return this.doing(() => this.holds.changeType(kept, seat, type)); }
 
   confirm(kept) {
     return this.doing(async () => {
@@ -121,13 +129,16 @@ export class Checkout {
       await this.holds.find(code);
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
-      this.page.notice(problem.kind === "booking-cancelled" ? this.page.words.cancelled : this.page.words.codeUnknown);
+      this.page.notice(problem.kind === "code-replaced" ? this.page.words.codeReplaced : this.page.words.codeUnknown);
     }
+    this.page.update();
   }
 
   extend(kept) { return this.doing(() => this.holds.extend(kept)); }
 
-  release(kept) {
+  async release(kept) {
+    const { words } = this.page;
+    if (kept.payBy && !await this.page.sure(words.release, `${words.cancelText} ${words.payingLate}`, words.stay, words.release)) return;
     return this.doing(async () => {
       const asOf = await this.holds.release(kept);
       await this.page.auditorium.refresh(asOf);
@@ -139,6 +150,7 @@ export class Checkout {
   /** Finds out what has become of a hold, and tells it. */
   async look(kept) {
     const before = kept.state;
+    const hadBooking = Boolean(kept.booking);
     try {
       await this.holds.look(kept);
     } catch (problem) {
@@ -146,17 +158,33 @@ export class Checkout {
       if (problem.passing) return;
     }
     if (kept.state === "expired" || kept.state === "released") {
-      this.holds.forget(kept);
-      if (before === "live" && kept.state === "expired") this.page.notice(this.page.words.expired(list(this.page.tag, kept.seats)));
+      // A payment may still arrive and book the seats.
+      const graceEnds = Date.parse(kept.expiresAt) + this.page.status.rules.late_payment_grace_s * 1_000;
+      if (kept.state === "released" || !kept.wasPaying || this.session.now() > graceEnds) this.holds.forget(kept);
+      const isNews = before === "live" || (before === "unknown" && kept.wasPaying);
+      if (isNews && kept.state === "expired") this.page.notice(this.page.words.expired(this.#names(kept)));
+      else if (isNews && kept.wasPaying) this.page.notice(this.page.words.over);
     }
-    if (before === "live" && kept.state === "booked") await this.#booked(kept);
+    if (before === "expired" && kept.booking) this.page.notice(null);
+    if (before !== "unknown" && !hadBooking && kept.booking) await this.#booked(kept);
     else if (kept.booking) this.#showAtDoor(kept);
     this.page.showAll();
     this.page.update();
   }
 
+  /** Finds out what staff or the shop have done to the holds and tickets. */
+  review() {
+    this.#reviewed = Date.now();
+    const isOpen = ({ booking }) => booking?.state !== "cancelled";
+    // A hold that is being taken has no state yet.
+    const own = this.holds.all.filter((kept) => isOpen(kept) && !(this.busy && kept.state === "unknown"));
+    return Promise.all([...own.map((kept) => this.look(kept)), ...this.holds.found.filter(isOpen).map(({ code }) => this.find(code.code))]);
+  }
+
   /** What time brings: a hold's last minute, its end, a payment elsewhere. */
-  tick() {
+  tick(isInside) {
+    if (!document.hidden && Date.now() - this.#reviewed > Math.max(REVIEW_EVERY_MS, this.page.status.poll_after_ms)) this.review();
+    if (!isInside) return;
     const now = this.session.now();
     for (const kept of this.holds.live) {
       const left = Date.parse(kept.expiresAt) - now;
@@ -177,20 +205,29 @@ export class Checkout {
     return this.doing(async () => {
       await this.holds.startPayment(kept);
       const { pass } = await this.session.enter(this.page.onTrouble);
-      goOn(address(kept.paymentId), pass);
+      goOn(address(), pass);
     });
   }
 
   /** Puts a hold and a fresh pass where they can be pasted; neither is shown. */
-  async copy(kept, button) {
+  async copy(kept) {
     const { words } = this.page;
+    // The panel is made anew when the payment begins.
+    const report = (text) => {
+      this.page.update();
+      const button = document.querySelector(`[name="copy-${kept.hold}"]`);
+      if (!button) return;
+      button.closest("details").open = true;
+      button.textContent = text;
+      button.focus();
+    };
     try {
       await this.holds.startPayment(kept);
       const { pass } = await this.session.enter(this.page.onTrouble);
       await navigator.clipboard.writeText(JSON.stringify({ opening: this.session.opening, hold: kept.hold, pass }));
-      button.textContent = words.copied;
+      report(words.copied);
     } catch (problem) {
-      button.textContent = words.notCopied;
+      report(words.notCopied);
       if (problem instanceof Problem) await this.#refused(problem);
     }
   }

@@ -37,12 +37,11 @@ export function alternative(hall, like, isFree) {
   return best?.seats ?? null;
 }
 
-/** What seats cost together, a sum for each currency; null when one has no price. */
+/** What seats cost together, a sum for each currency; as on the server, a seat without a price adds nothing. */
 export function total(seats) {
   const sums = new Map();
   for (const { price } of seats) {
-    if (!price) return null;
-    sums.set(price.currency, (sums.get(price.currency) ?? 0) + price.amount);
+    if (price) sums.set(price.currency, (sums.get(price.currency) ?? 0) + price.amount);
   }
   return [...sums].map(([currency, amount]) => ({ currency, amount }));
 }

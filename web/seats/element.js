@@ -13,6 +13,8 @@ export function element(name, properties = {}, ...children) {
   return made;
 }
 
+export const button = (name, text, onclick, properties = {}) => element("button", { type: "button", name, textContent: text, onclick, ...properties });
+
 /** An element of a drawing.
  * @param {string} name
  * @param {Record<string, string | number>} attributes

@@ -4,6 +4,7 @@
 import { corners } from "./areas.js";
 import { setApart } from "./blocks.js";
 import { Cells } from "./cells.js";
+import { Fares } from "./fares.js";
 import { sectionsOf } from "./sections.js";
 
 /** Beyond this many times the usual gap of two seats there is an aisle. */
@@ -47,16 +48,18 @@ const filled = (label, number) => label?.replaceAll("%s", number) ?? null;
 /** A name that an editor made up says nothing to people. */
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
+/** A seat as the server names it in `places`, for as long as its hall is not known. */
+export function seatOfPlace({ seat: id, zone, row: name, number, row_label: label, seat_label: called }) {
+  const row = { name, label, zone };
+  return { id, row, number: number || id, called, label: labelOf(row, { seat_number: number, seat_guid: UUID.test(id) ? name : id }, called) };
+}
+
 export class Hall {
   /** `plan` is what `GET .../plans/{plan}` answers. */
   constructor({ seating, details, front, stage_drawn: stageDrawn = false }) {
     this.name = seating.name;
     /** `{name, title, color, price}`, in the plan's order; `title` is for people. */
-    this.categories = seating.categories.map(({ name, color }) => ({
-      name, title: UUID.test(name) ? "" : name, color, price: details.category_prices[name] ?? null,
-    }));
-    if (this.categories.length === 0) this.categories.push({ name: "", title: "", color: "", price: null });
-    toneOf(this.categories);
+    this.categories = seating.categories.map(({ name, color }) => ({ name, title: UUID.test(name) ? "" : name, color }));
     /** What is drawn beside the seats, and whether the stage is among it. */
     this.areas = seating.zones.flatMap(({ areas = [], position }) => areas.map((area) => ({ ...area, position: add(position, area.position) })));
     this.stageDrawn = stageDrawn;
@@ -67,6 +70,9 @@ export class Hall {
     }
     this.seats = this.rows.flatMap((row) => row.seats);
     this.byId = new Map(this.seats.map((seat) => [seat.id, seat]));
+    this.fares = new Fares(details);
+    this.reprice();
+    toneOf(this.categories);
     this.#tellApart();
     this.#place(front);
     for (const row of this.rows) this.#seatTogether(row.seats);
@@ -81,12 +87,31 @@ export class Hall {
     this.isLarge = this.seats.length > LARGE && this.sections.length > 1;
   }
 
+  /** Gives categories and seats their standard prices, under a showing's `prices` if it has any. */
+  reprice(prices) {
+    this.fares = new Fares(this.fares.plan, prices);
+    for (const category of this.categories) category.price = this.fares.ofCategory(category.name);
+    for (const seat of this.seats) seat.price = this.fares.standard(seat.id, this.categories[seat.category].name);
+  }
+
+  /** The ticket types that are sold for a seat, with their prices. */
+  offers(seat) { return this.fares.offers(seat.id, this.categories[seat.category].name); }
+
+  /** Seats without a category share a nameless one, which has no price. */
+  #categoryOf({ category }) {
+    const known = (wanted) => this.categories.findIndex(({ name }) => name === wanted);
+    if (known(category) >= 0) return known(category);
+    return known("") >= 0 ? known("") : this.categories.push({ name: "", title: "", color: "" }) - 1;
+  }
+
   #addRow(zone, row, details) {
     const from = add(zone.position, row.position);
     const made = { name: row.row_number, label: filled(row.row_label, row.row_number), zone: zone.name, block: zone, seats: [] };
-    for (const seat of row.seats) {
+    for (const listed of row.seats) {
+      // A generated id says nothing to people: such a seat is counted in its row.
+      const seat = !listed.seat_number && UUID.test(listed.seat_guid) ? { ...listed, seat_number: String(made.seats.length + 1) } : listed;
       const called = filled(row.seat_label, seat.seat_number);
-      const category = Math.max(this.categories.findIndex(({ name }) => name === seat.category), 0);
+      const category = this.#categoryOf(seat);
       made.seats.push({
         id: seat.seat_guid,
         number: seat.seat_number || seat.seat_guid,
@@ -100,7 +125,7 @@ export class Hall {
         /** Why it is not sold, in the operator's words, or from when on it is. */
         reason: details.blocked[seat.seat_guid] ?? null,
         opensAt: Date.parse(details.opens_at?.[seat.seat_guid] ?? "") || null,
-        price: details.seat_prices[seat.seat_guid] ?? this.categories[category].price,
+        price: null,
         before: null,
         after: null,
       });

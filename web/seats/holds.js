@@ -4,9 +4,19 @@
 
 import { uuid } from "../shared/digest.js";
 
+/** What a door code is made of: with other seats or another reference, there is another code. */
+const contentOf = ({ reference, seats }) => JSON.stringify([reference, seats]);
+
+/** What a door code says. Only for one whose signature the server has accepted. */
+function claimsOf(code) {
+  const bytes = Uint8Array.from(atob(code.split(".")[1].replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
+  return JSON.parse(new TextDecoder().decode(bytes));
+}
+
 export class Holds {
-  /** `{hold, body, state, showing, seats, expiresAt, asOf, booking}`;
-   * `booking` is the document, once there is one. */
+  /** `{hold, secret, body, state, showing, seats, places, expiresAt, payBy, asOf, booking}`;
+   * `booking` is the document, once there is one. `secret` is that of the queue ticket
+   * that took the hold, since the visitor may get in line again with another. */
   all = [];
   /** How often the visitor may still make a hold last longer, whichever it is. */
   extensionsLeft = 0;
@@ -15,25 +25,26 @@ export class Holds {
 
   constructor(session, onTrouble) {
     Object.assign(this, { session, onTrouble });
-    this.all = (session.recall("holds") ?? []).map((kept) => ({ ...kept, state: "unknown", seats: [] }));
+    this.all = (session.recall("holds") ?? []).map((kept) => ({ ...kept, state: "unknown", seats: [], places: [] }));
   }
 
+  get opening() { return this.session.opening; }
   get live() { return this.all.filter(({ state }) => state === "live"); }
   get booked() { return [...this.all.filter(({ booking }) => booking), ...this.found]; }
-  /** Seats of which this visitor has a hold. */
-  get seats() { return this.live.flatMap(({ showing, seats }) => seats.map((seat) => ({ showing, seat }))); }
+  /** Those that wait for a slow payment, and outlast the visit. */
+  get slow() { return this.live.filter(({ payBy }) => payBy); }
 
   #keep() {
-    this.session.remember("holds", this.all.map(({ hold, body, bookingId, code }) => ({ hold, body, bookingId, code })));
+    this.session.remember("holds", this.all.map(({ hold, secret, body, bookingId, code, wasPaying }) => ({ hold, secret, body, bookingId, code, wasPaying })));
   }
 
-  #send(method, path, body) {
-    return this.session.send(method, `${this.session.base}${path}`, { mine: true, body, onTrouble: this.onTrouble });
+  #send({ secret }, method, path, body) {
+    return this.session.send(method, `${this.session.base}${path}`, { secret, body, onTrouble: this.onTrouble });
   }
 
-  /** Holds what `body` asks for: `{showing, seats}` or `{showing, best}`. */
+  /** Holds what `body` asks for: `{showing, seats, ticket_types}` or `{showing, best}`. */
   async take(body) {
-    const kept = { hold: uuid(), body, state: "unknown", showing: body.showing, seats: [] };
+    const kept = { hold: uuid(), secret: this.session.secret, body, state: "unknown", showing: body.showing, seats: [], places: [] };
     this.all.push(kept);
     this.#keep();
     await this.#take(kept);
@@ -42,7 +53,7 @@ export class Holds {
 
   async #take(kept) {
     try {
-      this.#told(kept, await this.#send("PUT", `/holds/${kept.hold}`, kept.body));
+      this.#told(kept, await this.#send(kept, "PUT", `/holds/${kept.hold}`, kept.body));
     } catch (problem) {
       this.forget(kept);
       throw problem;
@@ -51,9 +62,32 @@ export class Holds {
 
   // Views do not know how often a hold may be extended: the writer does.
   // Nor whether one is being paid for.
-  #told(kept, { state, showing, seats, expires_at: expiresAt, extensions_left: left, paying, as_of: asOf }) {
-    Object.assign(kept, { state, showing, seats, expiresAt, paying: paying ?? kept.paying, asOf: asOf ?? kept.asOf });
+  #told(kept, { state, showing, seats, places, expires_at: expiresAt, pay_by: payBy, extensions_left: left, paying, as_of: asOf }) {
+    Object.assign(kept, { state, showing, seats, places, expiresAt, payBy, paying: paying ?? kept.paying, asOf: asOf ?? kept.asOf });
     this.extensionsLeft = left ?? this.extensionsLeft;
+    if (kept.wasPaying || !(paying || payBy)) return;
+    kept.wasPaying = true;
+    this.#keep();
+  }
+
+  /** Staff may have moved the booking, cancelled a part or replaced its code: the hold knows nothing of that. */
+  #toldBooking(kept, booking) {
+    const { showing, seats, places } = booking;
+    Object.assign(kept, { booking, bookingId: booking.booking, state: "booked", showing, seats, places, asOf: booking.as_of });
+    if (kept.code && kept.code.of !== contentOf(booking)) kept.code = undefined;
+    this.#keep();
+  }
+
+  /** Sends a change. Reads that are under way may be from before it, and are dropped. */
+  async #change(kept, method, path, body) {
+    const answer = await this.#send(kept, method, path, body);
+    kept.changes = (kept.changes ?? 0) + 1;
+    return answer;
+  }
+
+  async changeType(kept, seat, type) {
+    const body = { seats: kept.seats, ticket_types: { [seat]: type } };
+    this.#told(kept, await this.#change(kept, "PATCH", `/holds/${kept.hold}`, body));
   }
 
   forget(kept) {
@@ -63,7 +97,7 @@ export class Holds {
 
   async extend(kept) {
     const path = `/holds/${kept.hold}/extensions/${uuid()}`;
-    this.#told(kept, await this.#send("PUT", path, {}));
+    this.#told(kept, await this.#change(kept, "PUT", path, {}));
   }
 
   /**
@@ -74,11 +108,11 @@ export class Holds {
   async startPayment(kept) {
     // One that has ended cannot begin again.
     if (!kept.paying || !kept.paymentId) kept.paymentId = uuid();
-    this.#told(kept, await this.#send("PUT", `/holds/${kept.hold}/payments/${kept.paymentId}`, {}));
+    this.#told(kept, await this.#change(kept, "PUT", `/holds/${kept.hold}/payments/${kept.paymentId}`, {}));
   }
 
   async release(kept) {
-    this.#told(kept, await this.#send("DELETE", `/holds/${kept.hold}`));
+    this.#told(kept, await this.#change(kept, "DELETE", `/holds/${kept.hold}`));
     this.forget(kept);
     return kept.asOf;
   }
@@ -88,16 +122,16 @@ export class Holds {
     kept.bookingId ??= uuid();
     this.#keep();
     const body = { hold: kept.hold, payment_reference: `none-${kept.hold}` };
-    kept.booking = await this.#send("PUT", `/bookings/${kept.bookingId}`, body);
-    Object.assign(kept, { state: "booked", asOf: kept.booking.as_of });
+    this.#toldBooking(kept, await this.#change(kept, "PUT", `/bookings/${kept.bookingId}`, body));
   }
 
-  /** Gets what is shown at the door, once: it stays the same. */
+  /** Gets what is shown at the door, unless it is known. */
   async showAtDoor(kept) {
     if (kept.code !== undefined || kept.booking.state === "cancelled") return;
+    const of = contentOf(kept.booking);
     try {
-      const { code, qr, qr_size: size } = await this.#send("POST", `/bookings/${kept.bookingId}/code`, {});
-      kept.code = { code, qr, size };
+      const { code, qr, qr_size: size } = await this.#send(kept, "POST", `/bookings/${kept.bookingId}/code`, {});
+      if (of === contentOf(kept.booking)) kept.code = { code, qr, size, of };
     } catch (problem) {
       // This usher gives none: the reference does it, too.
       if (problem.status !== 404) throw problem;
@@ -108,34 +142,46 @@ export class Holds {
 
   /** Finds a ticket by its code. */
   async find(code) {
-    const { qr, qr_size: size, booking, reference, showing, seats } = await this.session.send("POST", `${this.session.base}/codes`, { mine: false, body: { code } });
-    this.found = [{ booking: { booking, reference, state: "booked" }, showing, seats, code: { code, qr, size }, isFound: true }];
+    try {
+      const { qr, qr_size: size, booking, reference, showing, seats, places } = await this.session.send("POST", `${this.session.base}/codes`, { mine: false, body: { code } });
+      this.found = [{ booking: { booking, reference, state: "booked" }, showing, seats, places, code: { code, qr, size }, isFound: true }];
+    } catch (problem) {
+      this.found = [];
+      if (problem.kind !== "booking-cancelled") throw problem;
+      const { showing, reference } = claimsOf(code);
+      this.found = [{ booking: { booking: reference, reference, state: "cancelled" }, showing, seats: [], places: [], isFound: true }];
+    }
   }
 
   async cancel(kept) {
-    kept.booking = await this.#send("DELETE", `/bookings/${kept.bookingId}`);
-    Object.assign(kept, { code: undefined, asOf: kept.booking.as_of });
-    this.#keep();
+    this.#toldBooking(kept, await this.#change(kept, "DELETE", `/bookings/${kept.bookingId}`));
   }
 
-  /** Finds out what has become of a hold. */
+  /** Finds out what has become of a hold, and of its booking. */
   async look(kept) {
-    // After a reload it is asked for again: it may never have been sent, and if
-    // it was, the writer says how it is now.
-    if (kept.state === "unknown") await this.#take(kept);
-    else if (kept.paying) this.#told(kept, await this.#send("PUT", `/holds/${kept.hold}`, kept.body));
-    const told = await this.#read(`/holds/${kept.hold}`, kept.asOf);
-    this.#told(kept, told);
-    if (kept.state !== "booked") return;
-    kept.bookingId = told.booking;
-    kept.booking = await this.#read(`/bookings/${kept.bookingId}`, kept.asOf);
-    // Staff may have moved it, or cancelled a part: the hold knows nothing of that.
-    if (kept.booking.state === "booked") kept.seats = kept.booking.seats;
-    this.#keep();
+    const { changes } = kept;
+    const isCurrent = () => kept.changes === changes;
+    if (!kept.booking) {
+      // After a reload it is asked for again: it may never have been sent, and if
+      // it was, the writer says how it is now. One with a code is known to be booked.
+      if (kept.state === "unknown" && !kept.code) await this.#take(kept);
+      else if (kept.state === "live" && kept.paying && !kept.payBy) {
+        const { paying, extensions_left: left, as_of: asOf } = await this.#send(kept, "PUT", `/holds/${kept.hold}`, kept.body);
+        if (!isCurrent()) return;
+        Object.assign(kept, { paying, asOf });
+        this.extensionsLeft = left;
+      }
+      const told = await this.#read(kept, `/holds/${kept.hold}`);
+      if (!isCurrent()) return;
+      if (told.state !== "booked") return void this.#told(kept, told);
+      Object.assign(kept, { bookingId: told.booking, asOf: told.as_of });
+    }
+    const booking = await this.#read(kept, `/bookings/${kept.bookingId}`);
+    if (isCurrent()) this.#toldBooking(kept, booking);
   }
 
-  #read(path, after) {
-    const query = after ? `?after=${encodeURIComponent(after)}` : "";
-    return this.session.request("GET", `${this.session.base}${path}${query}`, { mine: true, fresh: true });
+  #read({ secret, asOf }, path) {
+    const query = asOf ? `?after=${encodeURIComponent(asOf)}` : "";
+    return this.session.request("GET", `${this.session.base}${path}${query}`, { mine: true, secret, fresh: true });
   }
 }

@@ -22,13 +22,16 @@ export class Prices {
 
   render({ words, tag, hall }) {
     if (this.hall !== hall) Object.assign(this, { hall, category: null });
-    this.box.hidden = hall.used.length < 2;
+    const prices = hall.used.map((at) => hall.categories[at].price);
+    this.box.hidden = prices.length < 2 && !prices[0];
     const choice = (value, text, name, tone) => element(
       "label", { class: tone ? `tone-${tone}` : "" },
       element("input", { type: "radio", name: "price", value, "aria-label": name }),
       element("span", { textContent: text }),
     );
-    fill(this.box, [tag, hall.name], () => [
+    fill(this.box, [tag, hall.name, prices], () => (prices.length < 2 ? [
+      element("p", { textContent: `${words.price} ${prices[0] ? money(tag, prices[0]) : ""}` }),
+    ] : [
       element("legend", { class: "unseen", textContent: words.price }),
       choice("", words.allPrices, words.allPrices),
       ...hall.used.map((at) => {
@@ -36,7 +39,7 @@ export class Prices {
         const name = categoryName(words, hall, at);
         return choice(String(at), price ? money(tag, price) : name, [name, price && money(tag, price)].filter(Boolean).join(", "), tone);
       }),
-    ]);
+    ]));
     const chosen = [...this.box.querySelectorAll("input")].find(({ value }) => value === String(this.category ?? ""));
     if (chosen) chosen.checked = true;
   }

@@ -66,9 +66,30 @@ export class SeatMap {
     this.svg.addEventListener("keydown", (event) => this.#pressed(event));
     this.svg.addEventListener("focusin", (event) => this.#focused(event));
     this.zoom = new Zoom(box, this.svg, { extent: this.extent, focus: section ? middle(this.seats) : hall.focus, unit: pitch });
+    this.rowSeats = [...rows.values()].filter(([{ row }]) => row.name && !row.label);
+    this.pinned = this.svg.appendChild(draw("g", { class: "pinned", "aria-hidden": "true" }));
+    box.addEventListener("scroll", this.#pinRowNames);
+    this.#pinRowNames();
   }
 
+  /** Names the rows at the left edge while their own names are scrolled out of view. */
+  #pinRowNames = () => {
+    const { pitch } = this.hall;
+    const edge = this.extent.x + this.box.scrollLeft / this.zoom.scale;
+    this.pinned.replaceChildren(...this.rowSeats.flatMap((seats) => {
+      const visible = seats.filter(({ x }) => x > edge);
+      if (visible.length === 0 || seats.every(({ x }) => x > edge + pitch)) return [];
+      const { y, row } = visible.reduce((a, b) => (a.x < b.x ? a : b));
+      const width = pitch * (0.3 + 0.3 * row.name.length);
+      return [
+        draw("rect", { x: round(edge), y: round(y - pitch / 2), width, height: pitch }),
+        draw("text", { class: "row-name", x: round(edge + width / 2), y: round(y + pitch * 0.17), "font-size": pitch * 0.5 }, row.name),
+      ];
+    }));
+  };
+
   end() {
+    this.box.removeEventListener("scroll", this.#pinRowNames);
     this.zoom.end();
     this.box.replaceChildren();
   }

@@ -6,14 +6,16 @@ import { Checkout } from "./checkout.js";
 import { RESERVED, alternative, orphans } from "./choice.js";
 import { say } from "./element.js";
 import { nearest } from "./hall.js";
+import { showHeld } from "./held-panel.js";
 import { Prices } from "./prices.js";
 import { SeatMap } from "./seat-map.js";
-import { categoryName, seatName } from "./seat-names.js";
+import { categoryName, seatList, seatName } from "./seat-names.js";
 import * as panels from "./seat-panels.js";
 import { SectionMap } from "./section-map.js";
+import { showTickets } from "./ticket-panel.js";
 import { money } from "../shared/money.js";
 import { takePayment, ticketCode } from "../shared/onward.js";
-import { clock, list, time } from "../shared/words.js";
+import { clock, localMoment, time } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);
 /** What the map knows a taken seat to be. */
@@ -21,6 +23,8 @@ const STATES = ["held", "booked", "blocked"];
 
 export class SeatWindow {
   #chosen = [];
+  /** The ticket types that were picked for chosen seats. */
+  #types = new Map();
   /** Why seats could not be had: `{seats, rule?, instead}`. */
   #clash = {};
   #begun = false;
@@ -31,11 +35,15 @@ export class SeatWindow {
   #drawn = {};
   /** Whether the last payment is known to have failed. */
   #paysAgain = false;
+  /** The changes to holds and tickets that screen readers were told of. */
+  #announced = "";
+  /** The showing that the notice is about. */
+  #noticeOf = null;
 
   /** `onTicket` hears that the ticket may be something else, as of when; `onChange`
    * that the page shows something else; `sure` asks before what cannot be taken back. */
-  constructor({ session, auditorium, onTrouble, onTicket, onChange, sure }) {
-    Object.assign(this, { session, auditorium, onTrouble, onTicket, onChange, sure });
+  constructor({ session, auditorium, changes, onTrouble, onTicket, onChange, sure }) {
+    Object.assign(this, { session, auditorium, changes, onTrouble, onTicket, onChange, sure });
     this.checkout = new Checkout(session, this);
     this.best = new Best(({ best, ...more }) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }, more));
     this.prices = new Prices(() => this.update());
@@ -49,8 +57,12 @@ export class SeatWindow {
   }
 
   get #holds() { return this.checkout.holds; }
-  get holding() { return this.#holds.live.length > 0; }
-  get booked() { return this.#holds.booked.filter(({ booking }) => booking.state !== "cancelled"); }
+  /** Whether leaving would release seats. */
+  get holding() { return this.#holds.live.length > this.#holds.slow.length; }
+  get awaitsPayment() { return this.#holds.slow.length > 0; }
+  /** Whether it is not known yet what has become of a payment. */
+  get isLoading() { return this.#holds.all.some(({ wasPaying, state, booking }) => wasPaying && !booking && ["unknown", "booked"].includes(state)); }
+  get booked() { return this.#holds.booked.filter((kept) => !this.#isCancelled(kept)); }
   /** Whether a ticket is shown that was sent here. */
   get hasFound() { return this.#holds.found.length > 0; }
   /** Whether nothing is left of what was booked. */
@@ -58,31 +70,71 @@ export class SeatWindow {
   /** Whose seats the hall shows alone: what is held or booked last. */
   get own() { return this.#holds.live.at(-1) ?? this.booked.at(-1) ?? null; }
 
+  /** A cancelled showing's bookings are void at once, though the server cancels them one by one. */
+  #isCancelled({ booking, showing }) { return booking.state === "cancelled" || Boolean(this.auditorium.showingOf(showing)?.cancelled); }
+
+  /** A visitor who gets in line again is done with cancelled bookings. */
+  forgetCancelled() {
+    this.#holds.booked.filter((kept) => this.#isCancelled(kept)).forEach((kept) => this.#holds.forget(kept));
+    this.#holds.found = [];
+  }
+
+  /** Asks what has become of holds and tickets. */
+  review() { if (this.#begun) this.checkout.review(); }
+
+  /** Called every second. */
+  tick() { if (this.#begun) this.checkout.tick(this.scene === "inside"); }
+
+  /** What staff have done to a hold or a ticket, in sentences. */
+  #changesOf(kept) {
+    const showing = this.auditorium.showingOf(kept.showing);
+    if (!showing) return [];
+    if (showing.cancelled) return [this.words.showingCancelled];
+    if (kept.booking?.state === "cancelled") return [];
+    return this.changes.of(this, kept.hold ?? kept.booking.booking, showing, kept.booking && { seats: kept.seats, reference: kept.isFound ? "" : kept.booking.reference });
+  }
+
+  #announce(purchases) {
+    const news = purchases.flatMap((kept) => [...this.#changesOf(kept), ...(kept.booking && this.#isCancelled(kept) ? [this.words.cancelled] : [])]).join(" ");
+    if (news && news !== this.#announced) this.say(news);
+    this.#announced = news;
+  }
+
   // --- what is shown ---------------------------------------------------------
 
   /** Shows what fits the page's scene; called whenever something changes. */
   render(scene, status, tag, words) {
+    const hasLeft = this.scene === "inside" && scene !== "inside";
     Object.assign(this, { scene, status, tag, words });
+    if (hasLeft) this.review();
     if (!this.#begun && this.auditorium.showings.length > 0) this.#begin();
     this.auditorium.hurries = scene === "inside";
-    if (scene === "inside") this.checkout.tick();
-    else this.#forget();
+    if (scene !== "inside" || this.auditorium.isOff) this.#forget();
     this.#render();
   }
 
   /** What the screen says in the seat window, and whether the map is there. */
   get view() {
+    if (this.scene === "paying") return { name: "mine", ...this.#holdScreen(this.#holds.slow.at(-1)) };
     if (this.scene !== "inside") return { name: "" };
     const chooses = this.#chooses || !this.own;
     const next = chooses ? this.own && this.words.mySeats : this.#room > 0 && this.words.chooseMore;
     const second = next ? { does: "turnOver", text: next } : null;
     const kept = this.#holds.live.at(-1);
     if (chooses || !kept) return { name: chooses ? "map" : "mine", second };
+    return { name: "mine", second, ...this.#holdScreen(kept) };
+  }
+
+  #holdScreen(kept) {
+    const { words, tag } = this;
+    if (this.auditorium.showingOf(kept.showing)?.cancelled) {
+      return { light: "still", headline: words.showingCancelled, figure: null, label: kept.wasPaying ? words.refundDue : "" };
+    }
+    if (kept.payBy) return { light: "calm", headline: words.heldScreen, figure: null, label: words.payBy(localMoment(tag, Date.parse(kept.payBy))), text: words.payByText };
     const figure = clock(Date.parse(kept.expiresAt) - this.session.now());
     // Whoever came back without having paid was told so, and has the time that is left.
-    if (this.#isBeingPaid(kept)) return { name: "mine", second, light: "calm", headline: this.words.payingScreen, figure, label: this.words.payingNote };
-    const label = this.status.rules.payment === "merchant" ? this.words.toPay : this.words.toBook;
-    return { name: "mine", second, headline: this.words.heldScreen, figure, label };
+    if (this.#isBeingPaid(kept)) return { light: "calm", headline: words.payingScreen, figure, label: words.payingNote };
+    return { headline: words.heldScreen, figure, label: this.status.rules.payment === "merchant" ? words.toPay : words.toBook };
   }
 
   #isBeingPaid({ paying }) { return Boolean(paying) && !this.#paysAgain; }
@@ -99,10 +151,12 @@ export class SeatWindow {
   #render() {
     const { words, tag, status, checkout, auditorium } = this;
     const { hall } = auditorium;
-    const common = { words, tag, status, now: this.session.now(), busy: checkout.busy, hallOf: (name) => auditorium.knownHall(name), showingOf: (name) => auditorium.showingOf(name) };
-    panels.bookings({ ...common, booked: this.#holds.booked, cancel: (kept) => checkout.cancel(kept), send: (kept) => checkout.send(kept) });
-    panels.held({ ...common, holds: this.scene === "inside" ? this.#holds.live : [], extensionsLeft: this.#holds.extensionsLeft, checkout, opening: this.session.opening, isBeingPaid: (kept) => this.#isBeingPaid(kept) });
-    const isMap = this.view.name === "map";
+    const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: (kept) => this.#changesOf(kept) };
+    const holds = this.scene === "inside" ? this.#holds.live : this.#holds.slow;
+    showTickets(context, this.#holds.booked, (kept) => this.#isCancelled(kept));
+    showHeld(context, holds, (kept) => this.#isBeingPaid(kept));
+    this.#announce([...holds, ...this.#holds.booked]);
+    const isMap = this.view.name === "map" && !auditorium.isOff;
     $("seat-window").hidden = !isMap;
     $("choosing").hidden = !isMap || !hall;
     $("legend").hidden = !isMap || !hall;
@@ -117,11 +171,15 @@ export class SeatWindow {
     const better = fitting && orphans(fitting, auditorium.isFree).length === 0 ? fitting : null;
     this.map?.suggest?.(this.#clash.instead ?? better ?? []);
     panels.choice({
-      ...common, chosen: this.#chosen, orphans: left, instead: better, most: this.#room,
+      words, tag, hall, busy: checkout.busy, chosen: this.#chosen, fareOf: (seat) => this.#fareOf(seat), orphans: left, instead: better, most: this.#room,
       asksWheelchair: this.#chosen.some(({ kind }) => RESERVED.includes(kind)),
       remove: (seat) => this.#toggle(seat),
+      setType: (seat, type) => {
+        this.#types.set(seat, type);
+        this.update();
+      },
       take: (seats) => this.#takeInstead(seats),
-      hold: () => this.#hold({ seats: this.#chosen.map(({ id }) => id), ...this.#wheelchair }),
+      hold: () => this.#hold({ seats: this.#chosen.map(({ id }) => id), ...this.#ticketTypes, ...this.#wheelchair }),
     });
     this.prices.render({ words, tag, hall });
     this.best.render({ words, hall, most: this.#room, busy: checkout.busy });
@@ -133,7 +191,7 @@ export class SeatWindow {
     const { words, tag, auditorium: { isFree } } = this;
     const only = this.prices.category;
     const isNew = this.#drawn.hall !== hall || this.#drawn.section !== this.#section;
-    if (!isNew && this.#drawn.tag === tag && this.#drawn.only === only) return;
+    if (!isNew && this.#drawn.tag === tag && this.#drawn.only === only && this.#drawn.fares === hall.fares) return;
     if (this.#drawn.hall !== hall) this.#section = null;
     const asSections = hall.isLarge && !this.#section;
     if (isNew) {
@@ -144,7 +202,7 @@ export class SeatWindow {
         : new SeatMap(box, hall, { section: this.#section, onChoose: (seat) => this.#toggle(seat), onBeyond: (seat) => this.#open(hall.sectionOf.get(seat), seat) });
       if (!asSections) this.map.makeCurrent(nearest(this.map.seats, hall.focus));
     }
-    this.#drawn = { hall, section: this.#section, tag, only };
+    this.#drawn = { hall, section: this.#section, tag, only, fares: hall.fares };
     $("zoom-whole").hidden = asSections;
     for (const [id, text] of [["zoom-in", words.zoomIn], ["zoom-out", words.zoomOut]]) {
       $(id).hidden = asSections;
@@ -209,6 +267,17 @@ export class SeatWindow {
     return Math.max(this.status.rules.max_seats - had, 0);
   }
 
+  /** A chosen seat's ticket type and price: the default, unless one that is still sold was picked. */
+  #fareOf(seat) {
+    const offers = this.auditorium.hall.offers(seat);
+    return offers.find(({ type }) => type === this.#types.get(seat)) ?? offers[0] ?? { price: seat.price };
+  }
+
+  get #ticketTypes() {
+    const types = this.#chosen.map((seat) => [seat.id, this.#fareOf(seat).type]).filter(([, type]) => type);
+    return types.length > 0 ? { ticket_types: Object.fromEntries(types) } : {};
+  }
+
   get #wheelchair() {
     const box = $("wheelchair");
     return box.checked && !box.parentElement.hidden ? { wheelchair: true } : {};
@@ -227,7 +296,7 @@ export class SeatWindow {
     const code = ticketCode();
     if (code) await this.checkout.find(code);
     await Promise.all(this.#holds.all.map((kept) => this.checkout.look(kept)));
-    if (this.holding) this.#chooses = false;
+    if (this.#holds.live.length > 0) this.#chooses = false;
     for (const kept of [...this.#holds.live, ...this.#holds.booked]) {
       this.auditorium.hallOf(kept.showing).then(() => this.update(), () => {});
     }
@@ -238,12 +307,15 @@ export class SeatWindow {
     this.map?.end();
     Object.assign(this, { map: undefined });
     [this.#chosen, this.#clash, this.#drawn, this.#section] = [[], {}, {}, null];
+    this.#types.clear();
   }
 
   /** Another showing is looked at. */
   onShowing() {
+    const { showing } = this.auditorium;
     this.#forget();
-    this.notice(null);
+    if (showing && this.#noticeOf && showing !== this.#noticeOf) this.notice(null);
+    this.#noticeOf = showing ?? this.#noticeOf;
   }
 
   /** Some seats of the hall have changed. */
@@ -292,13 +364,16 @@ export class SeatWindow {
   #takeInstead(seats) {
     const before = this.#chosen;
     this.#chosen = seats;
+    // The party is the same, so its ticket types move with it.
+    const moved = [...new Set([...before, ...(this.#clash.rule ? [] : this.#clash.seats ?? [])])];
+    this.#types = new Map(seats.map((seat, nth) => [seat, this.#types.get(moved[nth])]));
     this.#forgetClash();
     const section = this.auditorium.hall.sectionOf.get(seats[0]);
     if (this.#section && this.#section !== section) this.#open(section, seats[0]);
     this.#show([...before, ...seats]);
     this.map.reveal(seats);
     this.update();
-    this.say(this.words.chosenNow(list(this.tag, seats.map(({ label }) => label)), seats.length));
+    this.say(this.words.chosenNow(seatList(this.tag, seats), seats.length));
     $("hold").focus();
   }
 
@@ -326,6 +401,7 @@ export class SeatWindow {
   /** A hold is there: it is what matters now. */
   onHeld({ hold }) {
     this.#chosen = [];
+    this.#types.clear();
     this.#forgetClash();
     this.#chooses = false;
     this.update();

@@ -2,9 +2,12 @@
 // for by who shows it, and again when it is another one.
 
 import { Problem, pause } from "../shared/session.js";
-import { moment } from "../shared/words.js";
+import { moment, timeOfDay, zoneName } from "../shared/words.js";
 
-/** @typedef {{showing: string, title: string, starts_at: string, titles?: Record<string, string>, time_zone?: string, plan: string, cancelled?: boolean, released?: string[]}} Showing */
+/**
+ * @typedef {{showing: string, title: string, starts_at: string, ends_at?: string, titles?: Record<string, string>, time_zone?: string,
+ *   venue?: string, region?: string, plan: string, prices?: import("./fares.js").PriceList, cancelled?: boolean, released?: string[]}} Showing
+ */
 
 /**
  * Whether a showing is not sold any more.
@@ -14,37 +17,49 @@ import { moment } from "../shared/words.js";
  */
 export const isOver = ({ starts_at: startsAt, cancelled }, { rules }, now) => Boolean(cancelled) || Date.parse(startsAt) + rules.sold_until_s * 1_000 <= now;
 
-/** The venue's time zone, where this browser knows it: an older one may not.
- * @param {Showing} showing */
-function zoneOf({ time_zone: timeZone }) {
-  try {
-    return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
-  } catch {
-    return undefined;
+/** Date formats are slow to make, and a picker needs them for hundreds of showings every second. */
+const dayFormats = new Map();
+
+/** The format of days at the venue; on this device if its zone is unknown, as it may be to an older browser. */
+function dayFormat(language, { time_zone: timeZone }) {
+  const key = `${language} ${timeZone}`;
+  if (!dayFormats.has(key)) {
+    try {
+      dayFormats.set(key, { days: new Intl.DateTimeFormat(language, { dateStyle: "full", timeZone }), timeZone });
+    } catch {
+      dayFormats.set(key, { days: new Intl.DateTimeFormat(language, { dateStyle: "full" }) });
+    }
   }
+  return dayFormats.get(key);
 }
 
 /**
  * On which day it is, there.
  * @param {string} language
  * @param {Showing} showing
- */
-export const dayOf = (language, showing) => new Intl.DateTimeFormat(language, { dateStyle: "full", timeZone: zoneOf(showing) }).format(Date.parse(showing.starts_at));
-
-/**
- * When it begins, as the clocks of its venue show it; where those of this device
- * show another time, it says whose clocks these are.
- * @param {string} language
- * @param {Showing} showing
  * @returns {string}
  */
-export function beginning(language, showing) {
-  const [at, timeZone] = [Date.parse(showing.starts_at), zoneOf(showing)];
-  const [here, there] = [moment(language, at), moment(language, at, timeZone)];
-  if (here === there) return here;
-  const parts = new Intl.DateTimeFormat(language, { timeZone, timeZoneName: "long" }).formatToParts(at);
-  return `${there} (${parts.find(({ type }) => type === "timeZoneName")?.value ?? timeZone})`;
+export const dayOf = (language, showing) => dayFormat(language, showing).days.format(Date.parse(showing.starts_at));
+
+/** The time zone is named unless the venue's is known and agrees with this device's. */
+function written(language, showing, start, endsAt) {
+  const [at, { timeZone }] = [Date.parse(showing.starts_at), dayFormat(language, showing)];
+  const isHere = timeZone && moment(language, at) === moment(language, at, timeZone);
+  const end = endsAt ? `–${timeOfDay(language, Date.parse(endsAt), timeZone)}` : "";
+  return `${start(language, at, timeZone)}${end}${isHere ? "" : ` (${zoneName(language, at, timeZone)})`}`;
 }
+
+/** When it begins, by the clocks of its venue.
+ * @type {(language: string, showing: Showing) => string} */
+export const beginning = (language, showing) => written(language, showing, moment);
+
+/** The same, with its end if that is known.
+ * @type {(language: string, showing: Showing) => string} */
+export const period = (language, showing) => written(language, showing, moment, showing.ends_at);
+
+/** The same, without the date.
+ * @type {(language: string, showing: Showing) => string} */
+export const hours = (language, showing) => written(language, showing, timeOfDay, showing.ends_at);
 
 export class Showings {
   /** @type {Showing[]} */
@@ -52,6 +67,7 @@ export class Showings {
   /** @type {string | null} */
   #version = null;
   #asking = false;
+  #newest = null;
 
   /**
    * @param {import("../shared/session.js").Session} session
@@ -66,6 +82,7 @@ export class Showings {
    * @param {{showings_version: string, seats_stale?: boolean, seats_unknown?: boolean, as_of: string, poll_after_ms: number}} status
    */
   async follow(status) {
+    this.#newest = status;
     if (this.#asking || status.seats_unknown || status.showings_version === this.#version) return;
     this.#asking = true;
     try {
@@ -81,5 +98,7 @@ export class Showings {
     } finally {
       this.#asking = false;
     }
+    // The list may have changed again meanwhile.
+    if (this.#newest.showings_version !== status.showings_version) await this.follow(this.#newest);
   }
 }

@@ -59,7 +59,7 @@ export class Wishes {
       mark, element("span", {}, name, price ? element("small", { textContent: price }) : null), element("b", { textContent: free }),
     );
     const free = (/** @type {number} */ at) => (left[at] > 0 ? words.left(number(tag, left[at])) : words.soldOut);
-    fill(document.getElementById("wish-seats"), [tag, hall.name, left], () => [
+    fill(document.getElementById("wish-seats"), [tag, hall.name, hall.categories, left], () => [
       element("legend", { class: "unseen", textContent: words.wishTitle }),
       choice("", null, words.wishNone, "", ""),
       choice(ANY, null, words.wishBest, "", ""),

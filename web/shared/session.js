@@ -4,7 +4,7 @@
 // a reload or a second tab is the same visitor. It travels only in the
 // `Authorization` header.
 
-import { digest } from "./digest.js";
+import { digest, uuid } from "./digest.js";
 
 const TIMEOUT_MS = 15_000;
 
@@ -35,8 +35,11 @@ export async function ticketOf(secret) {
   return hex(await digest(bytesOf(secret)));
 }
 
-// Where storage is forbidden the place lasts as long as the page.
+/** Where storage is forbidden or full, the place lasts as long as the page. */
+const unsaved = new Map();
+
 function stored(key) {
+  if (unsaved.has(key)) return unsaved.get(key);
   try {
     return localStorage.getItem(key);
   } catch {
@@ -47,8 +50,9 @@ function stored(key) {
 function store(key, value) {
   try {
     localStorage.setItem(key, value);
+    unsaved.delete(key);
   } catch {
-    // Kept by the page itself.
+    unsaved.set(key, value);
   }
 }
 
@@ -98,6 +102,9 @@ export class Session {
     return true;
   }
 
+  /** Whether the place survives a reload. */
+  get isSaved() { return !unsaved.has(this.key); }
+
   get hasClaim() { return this.#claim !== null; }
 
   /** Finds this device's secret, or makes one; of two tabs that start at
@@ -132,6 +139,7 @@ export class Session {
     }
   }
   forget(name) {
+    unsaved.delete(`${this.key}:${name}`);
     try {
       localStorage.removeItem(`${this.key}:${name}`);
     } catch {
@@ -142,12 +150,13 @@ export class Session {
   /** Now, by the server's clock. */
   now() { return Date.now() + this.clockOffsetMs; }
 
-  /** One request. `mine` sends the secret along. What the browser has is asked
-   * about again each time: then it may be old, but is still true. */
-  async request(method, url, { mine = false, body, fresh = false, onDate = () => {} } = {}) {
+  /** One request. `mine` sends the secret along, or an earlier `secret`. What the browser
+   * has is asked about again each time: then it may be old, but is still true. */
+  async request(method, url, { mine = false, secret = this.secret, key, body, fresh = false, onDate = () => {} } = {}) {
     const options = { method, headers: {}, signal: within(TIMEOUT_MS), credentials: "omit" };
     options.cache = fresh ? "no-store" : "no-cache";
-    if (mine) options.headers.authorization = `Bearer ${this.secret}`;
+    if (mine) options.headers.authorization = `Bearer ${secret}`;
+    if (key) options.headers["idempotency-key"] = key;
     if (body !== undefined) {
       options.headers["content-type"] = "application/json";
       options.body = JSON.stringify(body);
@@ -181,10 +190,12 @@ export class Session {
 
   /** A command, sent again until its answer is definite: the same request
    * again never has a second effect. `onTrouble` hears of each failure. */
-  async send(method, url, { mine = true, body, onTrouble = () => {} } = {}) {
+  async send(method, url, { mine = true, secret, body, onTrouble = () => {} } = {}) {
+    // Other methods name what they create, or are idempotent by themselves.
+    const key = method === "PATCH" ? uuid() : undefined;
     for (let turn = 0; ; turn++) {
       try {
-        return await this.request(method, url, { mine, body });
+        return await this.request(method, url, { mine, secret, key, body });
       } catch (problem) {
         if (!(problem instanceof Problem) || !problem.passing) throw problem;
         onTrouble(problem);

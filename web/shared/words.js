@@ -32,7 +32,7 @@ export function clock(ms) {
   return h > 0 ? `${h}:${two(m)}:${two(s)}` : `${m}:${two(s)}`;
 }
 
-/** A moment, in the device's time zone unless another is named. */
+/** A moment with its weekday, in the device's time zone unless another is named. */
 export function moment(language, ms, timeZone) {
   if (language === "ko") {
     const how = { year: "numeric", month: "numeric", day: "numeric", weekday: "short", hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone };
@@ -40,15 +40,29 @@ export function moment(language, ms, timeZone) {
     const { year, month, day, weekday, hour, minute } = Object.fromEntries(parts);
     return `${year}.${month}.${day}(${weekday}) ${hour}:${minute}`;
   }
-  return new Intl.DateTimeFormat(language, { dateStyle: "medium", timeStyle: "short", timeZone }).format(ms);
+  return new Intl.DateTimeFormat(language, { weekday: "short", year: "numeric", month: "short", day: "numeric", hour: "numeric", minute: "2-digit", timeZone }).format(ms);
 }
+
+/** The time of day alone, as `moment` writes it. */
+export function timeOfDay(language, ms, timeZone) {
+  const hour = language === "ko" ? { hour: "2-digit", hourCycle: "h23" } : { hour: "numeric" };
+  return new Intl.DateTimeFormat(language, { ...hour, minute: "2-digit", timeZone }).format(ms);
+}
+
+/** "GMT+9", or "EST": the device's time zone unless another is named. */
+export function zoneName(language, ms, timeZone) {
+  return new Intl.DateTimeFormat(language, { timeZone, timeZoneName: "short" }).formatToParts(ms).find(({ type }) => type === "timeZoneName").value;
+}
+
+/** A moment in the device's time zone, which it names. */
+export const localMoment = (language, ms) => `${moment(language, ms)} (${zoneName(language, ms)})`;
 
 export const number = (language, value) => count(language).format(value);
 
 /** A time of the day that is now, or a moment of another. */
 export function time(language, ms, now) {
   const today = new Date(ms).toDateString() === new Date(now).toDateString();
-  return new Intl.DateTimeFormat(language, { timeStyle: "short", ...(today ? {} : { dateStyle: "medium" }) }).format(ms);
+  return today ? `${timeOfDay(language, ms)} (${zoneName(language, ms)})` : localMoment(language, ms);
 }
 
 /** "A, B and C", by the language's own rules. */

@@ -89,8 +89,9 @@ test("a showing begins by its venue's clocks, and one that has begun is not sold
     { showing: "begun", title: "Afternoon", starts_at: hoursAway(-1), plan: "theatre" },
     { showing: "late", title: "Late", starts_at: "2035-12-24T10:00:00Z", time_zone: "Asia/Seoul", plan: "theatre" },
   ]);
-  const [begun, late] = ["begun", "late"].map((name) => page.locator(`#showing [value=${name}]`));
-  assert.match(await late.textContent(), /Dec 24, 2035, 7:00.PM \(Korean Standard Time\)/);
+  await page.click("#showing");
+  const [begun, late] = ["begun", "late"].map((name) => page.locator(`#picker [value=${name}]`));
+  assert.match(await page.textContent("#showing"), /Mon, Dec 24, 2035, 7:00.PM \(GMT\+9\)/);
   assert.match(await begun.textContent(), /Sale ended/);
-  assert.deepEqual([await begun.evaluate((option) => option.disabled), await page.inputValue("#showing")], [true, "late"]);
+  assert.deepEqual([await begun.isDisabled(), await late.getAttribute("aria-current")], [true, "true"]);
 });

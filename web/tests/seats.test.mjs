@@ -43,6 +43,11 @@ async function choose(page, ...ids) {
   }
 }
 
+async function pick(page, showing) {
+  await page.click("#showing");
+  await page.click(`#picker [value=${showing}]`);
+}
+
 async function hold(page, ...ids) {
   await choose(page, ...ids);
   await page.click("#hold");
@@ -63,7 +68,7 @@ async function told(opening, expected, showing = "evening") {
 
 for (const [name, kind, said] of [
   ["desktop", DESKTOP, { held: "Held for you: G7 and G8", label: "row G, seat 7, Prime, ₩27,000, free", booked: "Your booking", own: "en", other: "ko" }],
-  ["phone", TOUCH, { held: "맡아 둔 좌석: G7 및 G8", label: "G열 7번, Prime, 27,000원, 선택 가능", booked: "예매 내역", own: "ko", other: "en" }],
+  ["phone", TOUCH, { held: "선점 좌석: G7 및 G8", label: "G열 7번, Prime, 27,000원, 선택 가능", booked: "예매 내역", own: "ko", other: "en" }],
 ]) {
   test(`from the seat window to the booking, on a ${name}`, async () => {
     const opening = await opensSeats();
@@ -145,7 +150,7 @@ test("who waits for a hall that is sold out is told so, keeps the place, and is 
 
 test("of two who want the same seats one gets them, and the other is told where, with the next best a click away", async () => {
   const opening = await opensSeats();
-  const [ahead, behind] = [await visitor(browser, DESKTOP), await visitor(browser, TOUCH)];
+  const [ahead, behind] = [await visitor(browser, DESKTOP), await visitor(browser, { ...TOUCH, viewport: { width: 390, height: 664 } })];
   const [first, second] = [await inside(ahead, opening), await inside(behind, opening)];
   // What happens meanwhile comes to the second too late.
   await second.route(/\/seats(\?|$)/, (route) => route.abort());
@@ -163,6 +168,9 @@ test("of two who want the same seats one gets them, and the other is told where,
   await state(second, "G8", "lost");
   assert.equal(await second.evaluate(() => document.activeElement?.name), "alternative");
   await looksWell(second, "seats-conflict-phone");
+  // The notice about the connection is only there because this test cut it.
+  const height = await second.evaluate(() => document.getElementById("map").offsetHeight + document.getElementById("trouble").offsetHeight);
+  assert.ok(height >= 664 * 0.55, `the map is ${height} px high`);
   await second.click("#conflict [name=alternative]");
   // Beside G7 there would be a single seat left.
   await state(second, "F7", "chosen");
@@ -253,7 +261,7 @@ test("the best seats together are held with one click, and what would have to gi
   const mine = await page.locator("#map [data-state=mine]").evaluateAll((seats) => seats.map((seat) => seat.dataset.seat));
   assert.ok(mine.every((seat) => /^[JKL]/.test(seat)), mine);
   await page.click("#second-action");
-  await page.selectOption("#showing", "late");
+  await pick(page, "late");
   await state(page, "D6", "free");
   for (let i = 0; i < 2; i++) await page.click("#best-more");
   await page.click("#best-take");
@@ -276,7 +284,7 @@ test("the best seats for who comes in a wheelchair are a place for it and those 
   await state(page, "L2", "mine");
   // The small hall has no such place.
   await page.click("#second-action");
-  await page.selectOption("#showing", "late");
+  await pick(page, "late");
   await state(page, "D6", "free");
   assert.equal(await page.isHidden("#best-wheelchair"), true);
   await done(context);
@@ -308,7 +316,7 @@ test("a seat that is not sold says why, and one that is sold later says when", a
   await looksWell(page, "seats-later-desktop");
   await speak(page, "ko");
   assert.match(await label("A18"), /판매하지 않음 \(broken\)$/);
-  assert.match(await label("A17"), /\d:\d\d부터 판매$/);
+  assert.match(await label("A17"), /\d:\d\d \(.+\)부터 판매$/);
   await done(context);
 });
 
@@ -444,7 +452,8 @@ test("a hall that could not be loaded is asked for again, and a showing that is 
   await choose(page, "G7");
   const added = { title: "Late night", starts_at: new Date(Date.now() + 100_000_000).toISOString(), plan: "small" };
   await service.operate("PUT", `${opening}/showings/night`, added);
-  await page.waitForSelector("#showing [value=night]", { state: "attached" });
+  await page.click("#showing");
+  await page.waitForSelector("#picker [value=night]");
   await state(page, "G7", "chosen");
   await done(context);
 });
@@ -456,7 +465,7 @@ test("another showing has its own hall, and a plan that says not where its seats
   const opening = await opensSeats({}, halls);
   const context = await visitor(browser, TOUCH);
   const page = await inside(context, opening);
-  await page.selectOption("#showing", "late");
+  await pick(page, "late");
   await page.waitForSelector("[data-seat=G7]", { state: "detached" });
   await state(page, "D6", "free");
   const [a, b] = [await seat(page, "A1").boundingBox(), await seat(page, "B2").boundingBox()];

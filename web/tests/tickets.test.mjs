@@ -48,7 +48,7 @@ test("a ticket that was sent to another device is there, in its language, and go
   await page.click("#confirm-go");
   await page.waitForFunction(() => document.getElementById("bookings").textContent.includes("cancelled"));
   await there.reload();
-  await there.waitForFunction(() => document.getElementById("seat-notice").textContent === "취소된 예매입니다.");
+  await there.waitForFunction(() => document.querySelector("#bookings h2")?.textContent === "취소된 예매입니다.");
   await done(first, second);
 });
 

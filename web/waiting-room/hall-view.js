@@ -1,20 +1,22 @@
 // The hall in the middle of the page: a countdown or the visitor's number in lights,
 // what is left while people wait, and in the end their own seats.
 
-import { element, fill, say } from "../seats/element.js";
+import { say } from "../seats/element.js";
 import { LiveHall } from "../seats/live-hall.js";
-import { beginning, dayOf } from "../seats/showings.js";
-import { called, countdown, list, number } from "../shared/words.js";
+import { seatList } from "../seats/seat-names.js";
+import { ShowingPicker } from "../seats/showing-picker.js";
+import { beginning, period } from "../seats/showings.js";
+import { called, countdown, number } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);
 /** Scenes that have nothing to do with seats any more, or not yet. */
-const WITHOUT = ["loading", "missing", "moved", "left", "spent", "draining", "inside-elsewhere", "claim-needed", "claim-refused"];
+const WITHOUT = ["loading", "missing", "moved", "called-off", "left", "spent", "draining", "inside-elsewhere", "claim-needed", "claim-refused"];
 
 export class HallView {
-  constructor(auditorium) {
-    this.auditorium = auditorium;
+  constructor(auditorium, changes) {
+    Object.assign(this, { auditorium, changes });
     this.lights = new LiveHall($("lights"));
-    $("showing").addEventListener("change", ({ target }) => auditorium.look(target.value));
+    this.picker = new ShowingPicker(auditorium);
   }
 
   /** `view` is the seat window's; `own` whose seats are shown alone, if any. Says
@@ -26,13 +28,14 @@ export class HallView {
     const isThere = view === "map" || (isAlone ? Boolean(alone) : Boolean(hall) && !WITHOUT.includes(shown.name));
     $("hall").hidden = !isThere;
     $("hall").classList.toggle("own", Boolean(alone));
-    for (const id of ["lights", "caption"]) $(id).toggleAttribute("hidden", view === "map");
-    this.#menu({ tag, words, hidden: isAlone });
-    if (!isThere || view === "map") return false;
+    const isOff = !isAlone && auditorium.isOff;
+    for (const id of ["lights", "caption"]) $(id).toggleAttribute("hidden", view === "map" || isOff);
+    this.#showing({ tag, words, hidden: isAlone || !isThere });
+    if (!isThere || view === "map" || isOff) return false;
     if (alone) {
       const seats = alone.seatsOf(own.seats);
       this.lights.own(alone, seats);
-      this.#caption(this.#title(own.showing, tag), list(tag, seats.map(({ label }) => label)));
+      this.#caption(this.#title(own.showing, tag), seatList(tag, seats));
       return false;
     }
     if (shown.counts > 0) {
@@ -43,9 +46,7 @@ export class HallView {
       this.#caption(shown.unit, "");
       return true;
     } else {
-      const free = auditorium.left.reduce((sum, left) => sum + left, 0);
-      const named = $("showing").parentElement.hidden ? this.#title(auditorium.showing, tag) : "";
-      this.#caption(named, free > 0 ? words.left(number(tag, free)) : words.soldOut);
+      this.#caption("", auditorium.free > 0 ? words.left(number(tag, auditorium.free)) : words.soldOut);
     }
     this.lights.seats(hall, auditorium.stateOf);
     return false;
@@ -61,27 +62,23 @@ export class HallView {
     say($("hall-aside"), aside);
   }
 
-  /** The showings by their days; those that are not sold any more cannot be chosen. */
-  #menu({ tag, words, hidden }) {
-    const { auditorium, auditorium: { showings, showing } } = this;
-    const menu = $("showing");
-    menu.parentElement.hidden = hidden || showings.length < 2;
-    if (menu.parentElement.hidden) return;
-    say($("showing-label"), words.showing);
-    const over = new Set(showings.filter((shown) => auditorium.isOver(shown)));
-    fill(menu, [tag, showings, over.size], () => {
-      const days = new Map();
-      for (const shown of showings) {
-        const day = dayOf(tag, shown);
-        const option = element("option", {
-          value: shown.showing, disabled: over.has(shown),
-          textContent: [beginning(tag, shown), called(tag, shown), over.has(shown) && (shown.cancelled ? words.calledOff : words.saleEnded)].filter(Boolean).join(" · "),
-        });
-        days.set(day, [...(days.get(day) ?? []), option]);
-      }
-      return days.size > 1 ? [...days].map(([day, options]) => element("optgroup", { label: day }, ...options)) : [...days.values()].flat();
-    });
-    if (menu.value !== showing) menu.value = showing;
+  /** Which showing is looked at, and what has happened to it. */
+  #showing({ tag, words, hidden }) {
+    const { auditorium, auditorium: { showings, hall } } = this;
+    const shown = hidden ? null : auditorium.showingOf(auditorium.showing);
+    $("showing").hidden = !shown;
+    this.picker.render({ words, tag });
+    if (!shown) return void say($("showing-notice"), null);
+    $("showing").disabled = showings.length < 2;
+    const title = called(tag, shown);
+    const unnamed = [!hall?.name.includes(shown.venue) && shown.venue, hall?.name].filter((name) => name && !title.includes(name) && !shown.title.includes(name));
+    say($("showing-label"), showings.length < 2 ? words.showing : words.changeShowing);
+    say($("showing-when"), period(tag, shown));
+    say($("showing-where"), [title, ...unnamed].join(" · "));
+    const news = auditorium.isOff
+      ? [shown.cancelled ? words.showingCancelled : words.saleOver, showings.some((other) => !auditorium.isOver(other)) && words.chooseOther]
+      : this.changes.of({ words, tag }, `showing:${shown.showing}`, shown);
+    say($("showing-notice"), news.filter(Boolean).join(" "));
   }
 
   /** Some seats have changed. */

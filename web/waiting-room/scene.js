@@ -2,7 +2,7 @@
 // status, the own ticket, and whether a request is under way.
 
 import { aheadNow } from "./place.js";
-import { called, clock, moment, number, span } from "../shared/words.js";
+import { called, clock, localMoment, number, span } from "../shared/words.js";
 
 const OVER = { done: ["doneTitle", "doneText"], left: ["leftTitle", "leftText"], spent: ["spentTitle", "spentText"] };
 /** Why somebody does not get in line, by the kind of the refusal. */
@@ -18,20 +18,26 @@ export const REFUSED = {
 /** What the screen's light tells from afar: a poster, wait, your move; else it stands still. */
 const LIGHT = {
   before: "poster", lobby: "poster", drawing: "poster", drawn: "poster", done: "poster",
-  loading: "calm", waiting: "calm", away: "calm",
+  loading: "calm", waiting: "calm", away: "calm", paying: "calm",
   open: "move", turn: "move", inside: "move",
 };
 const BEFORE = ["scheduled"];
 const TAKES_JOINS = ["scheduled", "drawing", "open", "paused"];
 
 /** The name of the scene, for tests and styles. */
-export function sceneName({ status, ticket, missing, refused, isDrawn }) {
+export function sceneName({ status, ticket, missing, refused, isDrawn, booked, cancelled, awaitsPayment, isLoading, isCalledOff }) {
   if (missing) return "missing";
   if (!status) return "loading";
   if (ticket) {
     if (ticket.moved_to) return "moved";
-    if (ticket.state in OVER) return ticket.state;
+    if (ticket.state in OVER) {
+      // A slow payment outlasts the visit, so its booking can belong to a queue ticket that is left or spent.
+      if (awaitsPayment) return "paying";
+      if (booked || cancelled || ticket.state === "done") return "done";
+      return isLoading ? "loading" : isCalledOff ? "called-off" : ticket.state;
+    }
     if (ticket.state === "inside") return "inside";
+    if (isCalledOff) return "called-off";
     if (status.state === "closed") return "closed";
     if (ticket.state === "admitted") return "turn";
     if (ticket.state === "away") return "away";
@@ -41,6 +47,7 @@ export function sceneName({ status, ticket, missing, refused, isDrawn }) {
     if (status.state === "paused") return "paused";
     return status.sold_out ? "sold-out" : "waiting";
   }
+  if (isCalledOff) return "called-off";
   if (status.state === "closed") return "closed";
   if (refused) return refused;
   if (status.state === "draining") return "draining";
@@ -52,15 +59,21 @@ export function sceneName({ status, ticket, missing, refused, isDrawn }) {
 const mayJoin = (status) => TAKES_JOINS.includes(status.state);
 
 /** "In about 3 minutes · 2 to 5 minutes", as far as it is known. */
-function estimate(words, language, eta, now) {
+function estimate(words, language, eta, closesAt, now) {
   if (!eta) return words.noEstimate;
+  const isTooLate = (time) => Date.parse(time) > Date.parse(closesAt);
+  if (isTooLate(eta.expected)) return words.closesFirst(localMoment(language, Date.parse(closesAt)));
   const until = (time) => span(language, Math.max(Date.parse(time) - now, 0));
   const [expected, early, late] = [eta.expected, eta.early, eta.late].map(until);
-  return [words.inAbout(expected), early !== late && words.between(early, late)].filter(Boolean).join(" · ");
+  return [words.inAbout(expected), early !== late && !isTooLate(eta.late) && words.between(early, late)].filter(Boolean).join(" · ");
 }
 
-/** How likely a seat is left, once the service can tell. */
-const chance = (words, known) => (typeof known === "number" ? [[words.chance, words.chances(Math.round(known * 10))]] : []);
+/** How likely a seat is left, once the service can tell. It counts the seats of all showings together, which says
+ * nothing about one that has none. */
+function chance(words, known, { hasOtherShowings, isShowingGone }) {
+  if (typeof known !== "number" || isShowingGone) return [];
+  return [[hasOtherShowings ? words.chanceAny : words.chance, words.chances(Math.round(known * 10))]];
+}
 
 /** Everything that the page shows. `now` is the server's time in milliseconds. */
 export function scene(model, words, language, now) {
@@ -74,15 +87,20 @@ export function scene(model, words, language, now) {
   switch (name) {
     case "loading":
       return { ...shown, headline: words.loading };
+    case "paying":
+      // The seat window has the texts.
+      return shown;
+    case "called-off":
+      return { ...shown, headline: words.calledOffTitle, text: words.calledOffText };
     case "missing":
       return { ...shown, headline: words.missingTitle, text: words.missingText };
     case "before":
     case "lobby": {
       const mine = name === "lobby";
       const opens = { figure: left(status.opens_at), counts: Date.parse(status.opens_at) - now, unit: words.opensIn };
-      const at = moment(language, Date.parse(status.opens_at));
+      const at = localMoment(language, Date.parse(status.opens_at));
       if (mine) {
-        return { ...shown, ...opens, headline: words.lobbyTitle, label: words.lobbyDraw(at), text: words.lobbyText, aside: words.lobbyCount(said(status.lobby)), waits: true };
+        return { ...shown, ...opens, headline: words.lobbyTitle, label: words.lobbyDraw(at), text: model.isSaved ? words.lobbyText : null, aside: words.lobbyCount(said(status.lobby)), waits: true };
       }
       return {
         ...shown, ...opens, headline: called(language, status), text: words.beforeText, aside: at,
@@ -109,14 +127,14 @@ export function scene(model, words, language, now) {
     case "paused": {
       const waits = name === "waiting";
       const ahead = aheadNow(ticket, model.served, status.serving_number);
-      const until = waits ? estimate(words, language, ticket.eta, now) : words.pausedText;
+      const until = waits ? estimate(words, language, ticket.eta, status.closes_at, now) : words.pausedText;
       return {
         ...shown,
         headline: waits ? words.ahead : words.pausedTitle,
         figure: said(ahead),
         label: until,
         text: [hasRisen && words.risen, waits && words.waitingText].filter(Boolean).join(" "),
-        facts: [...chance(words, waits ? ticket.chance : null), [words.nowServing, said(status.serving_number)], yours()],
+        facts: [...chance(words, waits ? ticket.chance : null, model), [words.nowServing, said(status.serving_number)], yours()],
         tab: words.waitingTab(said(ahead)),
         spoken: words.liveAhead(said(ahead), waits ? until : words.pausedTitle),
         waits: true,
@@ -165,8 +183,8 @@ export function scene(model, words, language, now) {
       if (name === "done" && booked && !cancelled) return { ...shown, headline: called(language, status) };
       const isCancelled = name === "done" && cancelled;
       const [headline, text] = (isCancelled ? ["cancelledTitle", "cancelledText"] : OVER[name]).map((key) => words[key]);
-      const again = name !== "done" && status && mayJoin(status);
-      return { ...shown, light: isCancelled ? "still" : shown.light, headline, text, action: again ? { does: "again", text: words.again } : null };
+      const again = (name !== "done" || isCancelled) && mayJoin(status) && !model.isCalledOff;
+      return { ...shown, light: isCancelled ? "still" : shown.light, headline, text: isCancelled && model.hasCancelledShowing ? null : text, action: again ? { does: "again", text: words.again } : null };
     }
   }
 }

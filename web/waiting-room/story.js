@@ -1,6 +1,7 @@
 // @ts-check
 // What happened to the visitor, in sentences: why they are where they are.
 
+import { seatList } from "../seats/seat-names.js";
 import { number } from "../shared/words.js";
 
 /**
@@ -48,19 +49,23 @@ import { number } from "../shared/words.js";
  * @param {History} history
  * @param {string} language
  * @param {Words} words
- * @param {string} [timeZone] Whose clocks; without it, this device's.
+ * @param {string} [timeZone] Whose clocks; without it, this device's, whose zone is then named.
+ * @param {(showing: string, seats: string[]) => string} [names] What people call some seats; without it, their ids.
  * @returns {{told: {at: string, says: string, record: string}[], end: string | null}}
  */
-export function story(history, language, words, timeZone) {
-  const time = new Intl.DateTimeFormat(language, { timeStyle: "medium", timeZone });
+export function story(history, language, words, timeZone, names = (_, seats) => seats.join(", ")) {
+  const time = new Intl.DateTimeFormat(language, timeZone ? { timeStyle: "medium", timeZone } : { hour: "numeric", minute: "2-digit", second: "2-digit", timeZoneName: "short" });
+  const day = new Intl.DateTimeFormat(language, { dateStyle: "medium", timeZone });
+  // A slow payment's deadline can be days away.
+  const deadline = (/** @type {number} */ until, /** @type {number} */ at) => `${day.format(until) === day.format(at) ? "" : `${day.format(until)} `}${time.format(until)}`;
   const whole = (/** @type {number | undefined} */ value) => number(language, value ?? 0);
   const told = history.events.flatMap((happened) => {
     const text = words.events[happened.event]?.({
       number: happened.number === undefined ? null : whole(happened.number),
       of: whole(history.drawn ?? 0),
       state: happened.state ?? "",
-      until: happened.until ? time.format(Date.parse(happened.until)) : "",
-      seats: (happened.seats ?? []).flatMap(({ seats }) => seats).join(", "),
+      until: happened.until ? deadline(Date.parse(happened.until), Date.parse(happened.at)) : "",
+      seats: (happened.seats ?? []).map(({ showing, seats }) => names(showing, seats)).join(", "),
       reference: happened.reference ?? "",
     });
     // What an older page does not know, or what says nothing to this visitor.
@@ -97,8 +102,10 @@ export class StoryDialog {
   /**
    * @param {import("../shared/session.js").Session} session
    * @param {import("./receipt.js").ReceiptKeeper} receipts
+   * @param {(showing: string) => Promise<import("../seats/hall.js").Hall | null>} hallOf
    */
-  constructor(session, receipts) {
+  constructor(session, receipts, hallOf) {
+    this.hallOf = hallOf;
     this.session = session;
     this.receipts = receipts;
     this.dialog = /** @type {HTMLDialogElement} */ (document.getElementById("story"));
@@ -125,7 +132,12 @@ export class StoryDialog {
     this.#showReceipt(words);
     this.dialog.showModal();
     try {
-      const { told, end: why } = story(await this.session.history(), this.#language, words);
+      /** @type {History} */
+      const history = await this.session.history();
+      const showings = new Set(history.events.flatMap(({ seats = [] }) => seats.map(({ showing }) => showing)));
+      const halls = new Map(await Promise.all([...showings].map(async (showing) => /** @type {const} */ ([showing, await this.hallOf(showing)]))));
+      const names = (/** @type {string} */ showing, /** @type {string[]} */ seats) => seatList(this.#language, halls.get(showing)?.seatsOf(seats) ?? []);
+      const { told, end: why } = story(history, this.#language, words, undefined, names);
       list.replaceChildren(...told.map(({ at, says, record }) => {
         const [item, time] = [document.createElement("li"), document.createElement("time")];
         time.textContent = at;

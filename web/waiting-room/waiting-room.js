@@ -10,6 +10,7 @@ import { ReceiptKeeper } from "./receipt.js";
 import { REFUSED, scene } from "./scene.js";
 import { StoryDialog } from "./story.js";
 import { Auditorium } from "../seats/auditorium.js";
+import { Changes } from "../seats/changes.js";
 import { SeatWindow } from "../seats/seats.js";
 import { Wishes } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
@@ -33,14 +34,15 @@ const attention = new Attention();
 const place = new Place(session, { onTicket, onTrouble: trouble });
 const drawCheck = new DrawCheck(session, sayDraw);
 const receipts = new ReceiptKeeper(session);
-const storyDialog = new StoryDialog(session, receipts);
+const storyDialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
 const feed = new Feed(session, { onStatus, onTrouble: trouble, onBeat: beatIfDue });
 const auditorium = new Auditorium(session, feed, {
-  onHall: () => { seatWindow.onShowing(); render(); }, onShowings: render, onSeats, onTrouble: seatTrouble,
+  onHall: () => { seatWindow.onShowing(); render(); }, onShowings: () => { seatWindow.review(); render(); }, onSeats, onTrouble: seatTrouble,
 });
-const hallView = new HallView(auditorium);
+const changes = new Changes(session);
+const hallView = new HallView(auditorium, changes);
 const wishes = new Wishes(session, render);
-const seatWindow = new SeatWindow({ session, auditorium, onTrouble: trouble, onTicket: (asOf) => place.ask(asOf), onChange: render, sure });
+const seatWindow = new SeatWindow({ session, auditorium, changes, onTrouble: trouble, onTicket: (asOf) => place.ask(asOf), onChange: render, sure });
 const model = { status: null, missing: false, refused: null, busy: false, isDrawn: false, onward: onward("continue") !== null };
 const $ = (id) => document.getElementById(id);
 
@@ -186,6 +188,8 @@ async function enter() {
   if (address && pass) goOn(address, pass);
 }
 
+const currentWish = () => (model.onward || auditorium.isOff ? null : wishes.of(auditorium.hall));
+
 const acts = {
   join: () => doing(join),
   look: () => {
@@ -199,15 +203,16 @@ const acts = {
   turnOver: () => seatWindow.turnOver(),
   again: () => doing(async () => {
     await session.beginAnew();
+    seatWindow.forgetCancelled();
     place.forget();
     drawCheck.forget();
     await join();
   }),
   enter: () => doing(enter),
   enterAndHold: async () => {
-    const wish = wishes.of(auditorium.hall);
+    const wish = currentWish();
     await doing(enter);
-    if (place.ticket.state === "inside") await seatWindow.takeBest(wish);
+    if (wish && place.ticket.state === "inside") await seatWindow.takeBest(wish);
   },
   onward: () => doing(enter),
   leaveWindow,
@@ -234,7 +239,7 @@ async function leave() {
 
 async function leaveWindow() {
   const { seats } = said;
-  const [title, text] = seatWindow.holding ? [seats.leaveSure, seats.leaveText] : [words.leaveWindowSure, words.leaveWindowText];
+  const [title, text] = seatWindow.holding ? [seats.leaveSure, seats.leaveText] : [words.leaveWindowSure, seatWindow.awaitsPayment ? seats.payByText : words.leaveWindowText];
   if (!await sure(title, text, seats.stay)) return;
   doing(async () => place.told(await session.leaveWindow(hindered)));
 }
@@ -260,8 +265,15 @@ function render() {
   const { status } = model;
   // Who only looks at a ticket that was sent here has no place.
   const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, hasRisen: place.hasRisen, hasClaim: session.hasClaim };
-  const kept = { cancelled: seatWindow.allCancelled, booked: seatWindow.booked.length > 0, wish: model.onward ? null : wishes.of(auditorium.hall) };
-  const shown = scene({ ...model, ...known, ...kept }, words, tag, session.now());
+  const { allCancelled: cancelled, awaitsPayment, isLoading } = seatWindow;
+  const kept = { cancelled, awaitsPayment, isLoading, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
+  const showings = {
+    isCalledOff: auditorium.isAllCancelled,
+    hasCancelledShowing: auditorium.showings.some((showing) => showing.cancelled),
+    hasOtherShowings: auditorium.showings.length > 1,
+    isShowingGone: auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0),
+  };
+  const shown = scene({ ...model, ...known, ...kept, ...showings }, words, tag, session.now());
   if (document.body.dataset.scene !== shown.name) changedAt = Date.now();
   document.body.dataset.scene = shown.name;
   if (status && !model.onward) seatWindow.render(shown.name, status, tag, said.seats);
@@ -271,6 +283,7 @@ function render() {
   const inLights = hallView.render({ shown, view, own: seatWindow.own, tag, words: said.seats });
   const title = status ? called(tag, status) : opening;
   say("title", title);
+  renderPoster(status?.poster);
   say("message", status?.message);
   $("message").parentElement.hidden = !status?.message;
   say("headline", shown.headline);
@@ -288,7 +301,7 @@ function render() {
   $("bar").hidden = !shown.action && !asks && !shown.second;
   renderWishes(shown.name);
   $("attention").hidden = !shown.waits;
-  say("reload-note", shown.waits ? words.reload : null);
+  say("reload-note", shown.waits ? (session.isSaved ? words.reload : words.notSaved) : null);
   $("why").hidden = !ticket;
   $("notify").hidden = !attention.mayAskToNotify || Boolean(asks);
   attention.title(`${shown.tab ?? shown.headline} · ${title}`);
@@ -297,9 +310,19 @@ function render() {
   speak(shown);
 }
 
+/** A poster that does not load leaves the neutral artwork. */
+function renderPoster(address = null) {
+  const poster = $("poster");
+  if (poster.getAttribute("src") === address) return;
+  poster.hidden = true;
+  poster.onload = () => { poster.hidden = false; };
+  if (address) poster.src = address;
+  else poster.removeAttribute("src");
+}
+
 function renderWishes(name) {
   const { hall } = auditorium;
-  $("wishes").hidden = !hall || model.onward || !WISHES.includes(name);
+  $("wishes").hidden = !hall || model.onward || auditorium.isOff || !WISHES.includes(name);
   if (!$("wishes").hidden) wishes.render({ words: said.seats, tag, hall, left: auditorium.left, most: model.status.rules.max_seats });
 }
 
@@ -375,7 +398,9 @@ async function start() {
   });
   $("notify").addEventListener("click", () => acts.notify());
   document.addEventListener("visibilitychange", () => {
-    if (document.visibilityState === "visible") heart.abort();
+    if (document.visibilityState !== "visible") return;
+    heart.abort();
+    seatWindow.review();
   });
   // A link of the organiser's to the page that is open already.
   addEventListener("hashchange", () => {
@@ -393,8 +418,9 @@ async function start() {
   if (session.known) await place.ask();
   feed.start();
   beat();
-  // Only what counts down changes by itself.
   setInterval(() => {
+    seatWindow.tick();
+    // Only what counts down changes by itself.
     if (["before", "lobby", "turn", "inside"].includes(document.body.dataset.scene)) render();
   }, 1_000);
 }

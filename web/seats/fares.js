@@ -1,0 +1,56 @@
+// @ts-check
+// What a seat costs now. The same rule as `Prices::fare` in events/src/prices.rs. It is only for seats that are on
+// offer: held and booked seats keep the price that the server gave them.
+
+/**
+ * @typedef {{amount: number, currency: string}} Money
+ * @typedef {{name: string, titles?: Record<string, string>, category_prices?: Record<string, Money>}} TicketType
+ * @typedef {{category_prices?: Record<string, Money>, seat_prices?: Record<string, Money>, ticket_types?: TicketType[]}} PriceList
+ * @typedef {{type: string, price: Money | null}} Fare
+ */
+
+/**
+ * Operators choose the names, so "constructor" is one like any other.
+ * @param {Record<string, Money> | undefined} prices
+ * @param {string} name
+ */
+const priceOf = (prices, name) => (prices && Object.hasOwn(prices, name) ? prices[name] : null);
+
+export class Fares {
+  /**
+   * @param {PriceList} plan
+   * @param {PriceList} [showing] Overrides the plan's prices key by key, and its ticket types as a whole.
+   */
+  constructor(plan, showing = {}) {
+    this.plan = plan;
+    this.showing = showing;
+    /** The first is the default. */
+    this.types = (showing.ticket_types?.length ? showing.ticket_types : plan.ticket_types) ?? [];
+  }
+
+  /** @param {string} category */
+  ofCategory(category) { return priceOf(this.showing.category_prices, category) ?? priceOf(this.plan.category_prices, category); }
+
+  /** @param {string} seat */
+  #own(seat) { return priceOf(this.showing.seat_prices, seat) ?? priceOf(this.plan.seat_prices, seat); }
+
+  /**
+   * The price of the default ticket type.
+   * @param {string} seat
+   * @param {string} category
+   */
+  standard(seat, category) { return this.#own(seat) ?? this.ofCategory(category); }
+
+  /**
+   * The ticket types that are sold for a seat, the default first.
+   * @param {string} seat
+   * @param {string} category
+   * @returns {Fare[]}
+   */
+  offers(seat, category) {
+    return this.types.flatMap(({ name, category_prices: prices }, nth) => {
+      const price = nth === 0 ? this.ofCategory(category) : priceOf(prices, category);
+      return nth === 0 || price ? [{ type: name, price: this.#own(seat) ?? price }] : [];
+    });
+  }
+}

@@ -1,0 +1,114 @@
+// @ts-check
+// What a hold and a ticket both show: seats with the server's ticket types and prices, and where and when.
+
+import { total } from "./choice.js";
+import { element } from "./element.js";
+import { Fares } from "./fares.js";
+import { seatOfPlace } from "./hall.js";
+import { categoryName, seatList } from "./seat-names.js";
+import { period } from "./showings.js";
+import { money } from "../shared/money.js";
+import { called, number } from "../shared/words.js";
+
+/**
+ * @typedef {import("./fares.js").Money} Money
+ * @typedef {{words: any, tag: string}} Language
+ * @typedef {{seat: string, zone: string, row: string, number: string, row_label: string | null, seat_label: string | null,
+ *   category: string, price?: Money | null, ticket_type?: string}} Place
+ */
+
+/**
+ * What seats cost together; null if none has a price.
+ * @param {string} tag
+ * @param {{price?: Money | null}[]} seats
+ */
+export const cost = (tag, seats) => total(seats).map((sum) => money(tag, sum)).join(" + ") || null;
+
+/**
+ * A type that is no longer sold has only its name.
+ * @param {string} tag
+ * @param {Fares} fares
+ * @param {string} name
+ * @returns {string}
+ */
+export const typeName = (tag, fares, name) => called(tag, { title: name, titles: fares.types.find((type) => type.name === name)?.titles });
+
+/**
+ * The menu of a seat's ticket types.
+ * @param {Language} language
+ * @param {{seat: {id: string, label: string}, fares: Fares, offers: import("./fares.js").Fare[], type: string}} choice
+ * @param {(type: string) => void} onType
+ */
+export const typeMenu = ({ words, tag }, { seat, fares, offers, type }, onType) => element(
+  "select",
+  { name: `type-${seat.id}`, class: "type", "aria-label": words.ticketType(seat.label), onchange: (/** @type {any} */ { target }) => onType(target.value) },
+  ...offers.map((offer) => element("option", {
+    value: offer.type, selected: offer.type === type,
+    textContent: [typeName(tag, fares, offer.type), offer.price && money(tag, offer.price)].filter(Boolean).join(" "),
+  })),
+);
+
+/** @param {[string, string | Node, object?][]} facts */
+export const rows = (facts) => element("dl", { class: "rows" }, ...facts.map(([term, value, more = {}]) => element(
+  "div", {}, element("dt", { textContent: term }), element("dd", more, value),
+)));
+
+/** @param {string[]} texts */
+export const warnings = (texts) => texts.map((text) => element("p", { class: "warning changed", textContent: text }));
+
+export class Purchase {
+  /**
+   * @param {Language} language
+   * @param {{showing: string, places: Place[]}} kept A hold or a booking.
+   * @param {import("./auditorium.js").Auditorium} auditorium
+   */
+  constructor({ words, tag }, { showing, places }, auditorium) {
+    this.words = words;
+    this.tag = tag;
+    this.hall = auditorium.knownHall(showing);
+    /** @type {import("./showings.js").Showing | undefined} */
+    this.showing = auditorium.showingOf(showing);
+    this.fares = new Fares(this.hall?.fares.plan ?? {}, this.showing?.prices);
+    this.seats = places.map((place) => ({ ...(this.hall?.byId.get(place.seat) ?? seatOfPlace(place)), place, price: place.price ?? null }));
+    this.names = seatList(tag, this.seats);
+    this.sum = cost(tag, this.seats);
+  }
+
+  /** @returns {[string, string][]} */
+  get whereAndWhen() {
+    const { words, tag, showing, hall } = this;
+    if (!showing) return [];
+    const title = called(tag, showing);
+    const facts = [
+      [words.where, title],
+      [words.venue, [showing.venue, showing.region].filter(Boolean).join(", ")],
+      [words.hall, hall && !title.includes(hall.name) && !showing.title.includes(hall.name) ? hall.name : ""],
+      [words.when, period(tag, showing)],
+    ];
+    return /** @type {[string, string][]} */ (facts.filter(([, value]) => value));
+  }
+
+  /**
+   * With ticket types a line for each seat; otherwise "Prime, 2 × 27,000" for each price.
+   * @returns {[string, string][]}
+   */
+  get prices() {
+    const { words, tag, hall, seats, fares } = this;
+    if (seats.some(({ place }) => place.ticket_type)) {
+      return seats.map((seat) => {
+        const { place: { ticket_type: type }, price } = seat;
+        return [seatList(tag, [seat]), [type && typeName(tag, fares, type), price && money(tag, price)].filter(Boolean).join(" ")];
+      });
+    }
+    const alike = new Map();
+    for (const seat of seats.filter(({ price }) => price)) {
+      const key = [seat.place.category, seat.price.amount, seat.price.currency].join();
+      alike.set(key, [...(alike.get(key) ?? []), seat]);
+    }
+    return [...alike.values()].map((same) => {
+      const [{ category, price }] = same;
+      const each = `${number(tag, same.length)} × ${money(tag, price)}`;
+      return [[category !== undefined && categoryName(words, hall, category), each].filter(Boolean).join(", "), cost(tag, same) ?? ""];
+    });
+  }
+}
