@@ -9,13 +9,21 @@ export function seatName(words, zone, { row, number, called }) {
 }
 
 /**
- * "K10 and K11".
+ * "K10 and K11". Korean tickets name the row once: "K열 10, 11번".
  * @param {string} language
  * @param {any[]} seats
  * @returns {string}
  */
 export function seatList(language, seats) {
-  return list(language, seats.map(({ label }) => label));
+  if (language !== "ko") return list(language, seats.map(({ label }) => label));
+  const groups = new Map();
+  for (const { id, label, row, number, called } of seats) {
+    const isPlain = row.name && !row.label && !called && number !== id;
+    const zone = row.zone && label.startsWith(`${row.zone} `) ? `${row.zone} ` : "";
+    const name = isPlain ? `${zone}${row.name.replace(/열$/, "")}열` : label;
+    groups.set(name, isPlain ? [...(groups.get(name) ?? []), number] : []);
+  }
+  return [...groups].map(([name, numbers]) => (numbers.length > 0 ? `${name} ${numbers.join(", ")}번` : name)).join(", ");
 }
 
 export const rowName = (words, zone, row) => (row.label ? [zone, row.label].filter(Boolean).join(", ") : words.row(zone, row.name));

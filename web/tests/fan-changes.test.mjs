@@ -108,7 +108,7 @@ test("ticket types are chosen per seat, and the ticket follows whatever staff do
   await shows(sent, "#seat-notice", "code was replaced");
   await page.waitForSelector("#bookings .code");
   await page.click("#why");
-  await shows(page, "#story li", "G7 및 G8 좌석이 예매되었습니다");
+  await shows(page, "#story li", "G열 7, 8번 좌석이 예매되었습니다");
   await shows(page, "#story li", "재발급");
   await page.click("#story-close");
 

@@ -34,7 +34,7 @@ test("a seat without a category has no price, and one without a number is not ca
   const seating = { name: "Hall", categories: [{ name: "Prime" }], zones: [{ name: "", rows: [{ row_number: "K", seats }] }] };
   const hall = new Hall({ seating, front: null, details: { kinds: {}, blocked: {}, category_prices: { Prime: won(27) } } });
   assert.deepEqual([hall.seats[1].price, total(hall.seats)], [null, [won(54)]]);
-  assert.deepEqual([seatList("en", hall.seats), seatList("ko", hall.seats.slice(0, 2))], ["K10, K11, and K3", "K10 및 K11"]);
+  assert.deepEqual([seatList("en", hall.seats), seatList("ko", hall.seats.slice(0, 2))], ["K10, K11, and K3", "K열 10, 11번"]);
 });
 
 test("a showing's time has its weekday and end, and names the zone unless it is the venue's and the device's", () => {

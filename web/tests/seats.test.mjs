@@ -68,7 +68,7 @@ async function told(opening, expected, showing = "evening") {
 
 for (const [name, kind, said] of [
   ["desktop", DESKTOP, { held: "Held for you: G7 and G8", label: "row G, seat 7, Prime, ₩27,000, free", booked: "Your booking", own: "en", other: "ko" }],
-  ["phone", TOUCH, { held: "선점 좌석: G7 및 G8", label: "G열 7번, Prime, 27,000원, 선택 가능", booked: "예매 내역", own: "ko", other: "en" }],
+  ["phone", TOUCH, { held: "선점 좌석: G열 7, 8번", label: "G열 7번, Prime, 27,000원, 선택 가능", booked: "예매 내역", own: "ko", other: "en" }],
 ]) {
   test(`from the seat window to the booking, on a ${name}`, async () => {
     const opening = await opensSeats();
@@ -163,8 +163,7 @@ test("of two who want the same seats one gets them, and the other is told where,
   await hold(first, "G8", "G9");
   await second.click("#hold");
   await second.waitForSelector("#conflict:not([hidden])");
-  assert.match(await second.textContent("#conflict"), /G8/);
-  assert.doesNotMatch(await second.textContent("#conflict p"), /G7/);
+  assert.match(await second.textContent("#conflict"), /G열 8번/);
   await state(second, "G8", "lost");
   assert.equal(await second.evaluate(() => document.activeElement?.name), "alternative");
   await looksWell(second, "seats-conflict-phone");

@@ -84,7 +84,7 @@ async function toThePayment(page) {
   await page.waitForSelector("#cards:not([hidden])");
 }
 
-const booking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.includes("G7"));
+const booking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.match(/G7|G열 7/));
 
 test("from the lobby through the shop to a discounted booking by bank transfer, and back through a refund", async () => {
   const { opening, context, page } = await atTheShop(DESKTOP, { max_payment_s: 86_400 });
