@@ -9,7 +9,9 @@ use usher_audit::judge::{self, Seen as Found};
 use usher_audit::referee::{self as audit, Totals};
 use usher_events::event::Event;
 use usher_events::ids::{HoldId, OpeningId, SeatId, Ticket};
+use usher_events::ledger::{Cause, entries};
 use usher_events::time::Timestamp;
+use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::record::StoredRecord;
 use usher_log::{Log, Partition};
 
@@ -200,31 +202,28 @@ impl Judge {
                 if let Some(seen) = self.of(&event.ticket) {
                     seen.left = true;
                 }
-                self.ended_holds.extend(event.released.iter().map(|released| released.hold));
             }
-            Event::VisitsEnded(event) => {
-                let released = event.visits.iter().flat_map(|visit| &visit.released);
-                self.ended_holds.extend(released.map(|released| released.hold));
+            Event::TicketMoved(_)
+            | Event::LobbyClosed(_)
+            | Event::DrawHeld(_)
+            | Event::VisitorsReturned(_)
+            | Event::VisitsEnded(_)
+            | setup_events!()
+            | sale_events!()
+            | writer_events!() => {}
+        }
+        for entry in entries(event, None) {
+            if matches!(entry.cause, Cause::Released | Cause::Expired) {
+                self.ended_holds.extend(entry.hold);
             }
-            Event::HoldsExpired(event) => {
-                self.ended_holds.extend(event.holds.iter().map(|expired| expired.released.hold));
+            let Some(seen) = entry.ticket.and_then(|ticket| self.of(&ticket)) else { continue };
+            if entry.cause == Cause::Held {
+                seen.held += 1;
+                seen.held_seats = entry.seats.to_vec();
+            } else if matches!(entry.cause, Cause::Booked { .. }) {
+                seen.booked += 1;
+                seen.booked_seats = entry.seats.to_vec();
             }
-            Event::HoldReleased(event) => {
-                self.ended_holds.insert(event.released.hold);
-            }
-            Event::SeatsHeld(event) => {
-                if let Some(seen) = self.of(&event.ticket) {
-                    seen.held += 1;
-                    seen.held_seats.clone_from(&event.seats);
-                }
-            }
-            Event::BookingConfirmed(event) => {
-                if let Some(seen) = self.of(&event.ticket) {
-                    seen.booked += 1;
-                    seen.booked_seats.clone_from(&event.seats);
-                }
-            }
-            _ => {}
         }
     }
 

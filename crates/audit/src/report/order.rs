@@ -217,9 +217,9 @@ impl Page<'_> {
         draw: &usher_events::event::DrawHeld,
         announced: &usher_events::event::OpeningScheduled,
     ) -> String {
-        let lobby = self.history.acts.iter().find_map(|act| match &*act.event {
-            Event::LobbyClosed(event) => Some(event),
-            _ => None,
+        let lobby = self.history.acts.iter().find_map(|act| {
+            let Event::LobbyClosed(event) = &*act.event else { return None };
+            Some(event)
         });
         let day = |at: Timestamp| format!("{} {}", self.clock.day(at), self.time(at));
         let mut rows = vec![(

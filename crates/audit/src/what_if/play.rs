@@ -101,10 +101,9 @@ pub(super) fn play(history: &History, rules: &Rules) -> Outcome {
 
 /// From when on people were called, and from when on not.
 fn moves(history: &History) -> Vec<(Timestamp, bool)> {
-    let turns = history.acts.iter().filter_map(|act| match &*act.event {
-        Event::OpeningOpened(_) | Event::OpeningResumed(_) => Some((act.when.at, true)),
-        Event::OpeningPaused(_) => Some((act.when.at, false)),
-        _ => None,
+    let turns = history.acts.iter().filter_map(|act| {
+        let starts = matches!(*act.event, Event::OpeningOpened(_) | Event::OpeningResumed(_));
+        (starts || matches!(*act.event, Event::OpeningPaused(_))).then_some((act.when.at, starts))
     });
     turns.collect()
 }

@@ -171,9 +171,8 @@ impl Explainer<'_> {
 
     /// Why somebody who waited to the end was not called.
     fn never_called(&self, number: u32, state: TicketState, since: Moment) -> String {
-        let closed = self.history.acts.iter().rev().find_map(|act| match &*act.event {
-            Event::OpeningClosed(_) => Some((act.when, "the sale was closed")),
-            _ => None,
+        let closed = self.history.acts.iter().rev().find_map(|act| {
+            matches!(*act.event, Event::OpeningClosed(_)).then_some((act.when, "the sale was closed"))
         });
         let left = self.history.steps.iter().rev().find(|step| {
             step.how == How::Left && self.history.visitors[step.visitor as usize].number == number
