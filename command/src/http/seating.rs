@@ -4,10 +4,14 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 use usher_events::plan::{Category, Seating, Size, Zone};
 
+/// Inside a newtype, null does not count as omitted: a null coordinate or category is a fault of the file.
+#[derive(Debug, Deserialize)]
+pub(super) struct SeatingBody(Fields);
+
 /// A [`Seating`] ignores unknown fields, because plan editors write many. Prices and blocked seats must not be lost
 /// that way. Flattening it here would hide the path of a wrong field.
 #[derive(Debug, Deserialize)]
-pub(super) struct SeatingBody {
+struct Fields {
     name: String,
     #[serde(default)]
     categories: Vec<Category>,
@@ -25,7 +29,7 @@ fn misplaced<'de, D: Deserializer<'de>>(_: D) -> Result<(), D::Error> {
 }
 
 impl From<SeatingBody> for Seating {
-    fn from(SeatingBody { name, categories, zones, size, .. }: SeatingBody) -> Self {
+    fn from(SeatingBody(Fields { name, categories, zones, size, .. }): SeatingBody) -> Self {
         Self { name, categories, zones, size }
     }
 }
