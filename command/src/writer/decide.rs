@@ -234,7 +234,7 @@ impl<T> Partition<T> {
                 }
                 Some(Due::Hash(job)) => match self.hash(opening, job) {
                     Hashes::Made(command) => {
-                        if !self.decide_timer(opening, command, now) {
+                        if !self.decide_timer(opening, *command, now) {
                             return Timers::Done;
                         }
                     }

@@ -54,7 +54,7 @@ pub(super) struct Hashing<T> {
 /// What came of asking for hashes.
 pub(super) enum Hashes {
     /// They are made: this is the command that they lead to.
-    Made(Command),
+    Made(Box<Command>),
     /// They will come by [`Partition::hashed`].
     Ordered,
     /// They cannot be made.
@@ -79,7 +79,7 @@ impl<T> Partition<T> {
             }
         };
         if job.len() <= self.config.hash_inline {
-            return Hashes::Made(job.run(seed));
+            return Hashes::Made(Box::new(job.run(seed)));
         }
         let closes_lobby = job.needs_seed().is_none();
         self.hashing.insert(opening.clone(), Hashing { closes_lobby, waiting: VecDeque::new() });
@@ -114,7 +114,7 @@ impl<T> Partition<T> {
         }
         match self.hash(&opening, job) {
             Hashes::Made(command) => {
-                submitted.request.command = command;
+                submitted.request.command = *command;
                 Some(submitted)
             }
             Hashes::Ordered => {

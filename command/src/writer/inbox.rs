@@ -147,7 +147,7 @@ mod tests {
         let permit = Arc::clone(&permits).try_acquire_owned().unwrap();
         let (opening, command) =
             (OpeningId::new("premiere").unwrap(), Command::Return { indexes: Vec::new() });
-        sender.send(Input::Noticed { partition: 0, opening, command, permit }).unwrap();
+        sender.send(Input::Noticed { partition: 0, opening, command: Box::new(command), permit }).unwrap();
         drop(receiver);
         assert_eq!(permits.available_permits(), 1);
         assert_eq!(sender.send(Input::Stop), Err(Ended));

@@ -73,7 +73,7 @@ impl WriterInbox {
         // Only this thread takes permits, and looked how many there are.
         let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() else { return };
         let (opening, command) = (notice.opening, command(notice.indexes));
-        drop(self.inbox.send(Input::Noticed { partition, opening, command, permit }));
+        drop(self.inbox.send(Input::Noticed { partition, opening, command: Box::new(command), permit }));
     }
 }
 

@@ -55,7 +55,7 @@ pub(super) enum Input {
     Noticed {
         partition: PartitionId,
         opening: OpeningId,
-        command: Command,
+        command: Box<Command>,
         permit: OwnedSemaphorePermit,
     },
     Hashed {
@@ -308,7 +308,7 @@ impl WriterThread {
             }
             Input::Noticed { partition: id, opening, command, permit } => {
                 if let Some(partition) = self.partition(id) {
-                    partition.noticed(&opening, command, now);
+                    partition.noticed(&opening, *command, now);
                 }
                 drop(permit);
             }
