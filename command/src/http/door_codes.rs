@@ -173,6 +173,10 @@ struct CodedAnswer {
     #[schema(value_type = Vec<String>, example = json!(["G7", "G8"]))]
     seats: Vec<SeatId>,
     /// Each seat's label, ticket type and price.
+    #[schema(example = json!([{
+        "seat": "G7", "zone": "Floor", "row": "G", "number": "7", "category": "Prime", "ticket_type": "Youth",
+        "price": {"amount": 9000, "currency": "KRW"},
+    }]))]
     places: Vec<SeatLabel>,
     #[schema(value_type = String, example = "3.1042")]
     as_of: AsOf,

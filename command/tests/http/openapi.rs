@@ -61,7 +61,9 @@ async fn every_command_of_the_interface_has_its_route() {
         ("/v1/openings/{opening}/bookings/{booking}/seats/{seat}", "delete"),
         ("/v1/openings/{opening}/bookings/{booking}/code", "post"),
         ("/v1/openings/{opening}/bookings/{booking}", "patch"),
+        ("/v1/openings/{opening}/bookings/{booking}/code", "delete"),
         ("/v1/openings/{opening}/check-ins/{check_in}", "put"),
+        ("/v1/openings/{opening}/check-ins/{check_in}", "delete"),
         ("/v1/openings/{opening}/refunds/{refund}/payment", "put"),
     ]);
     assert_eq!(routes, expected);

@@ -153,7 +153,7 @@ mod tests {
                 "seating.zones[0].rows[0].seats[1].seat_guid: duplicate seat `A1`",
                 "details.kinds: no seat `Z9`",
                 "details.category_prices: no category `Silver`",
-                "details.category_prices.Prime.currency: `won` is not an ISO 4217 currency",
+                "details.category_prices.Prime.currency: `won` is not an ISO 4217 currency like `KRW` or `EUR`",
             ]
         );
     }

@@ -84,6 +84,8 @@ fn random_histories_have_draws_moves_holds_bookings_refunds_and_ends() {
         "HouseSeatsReleased",
         "BookingMoved",
         "CheckedIn",
+        "CheckInUndone",
+        "CodeReplaced",
         "RefundPaid",
     ];
     let kinds = Event::TYPES.iter().map(|(kind, _)| *kind).filter(|kind| !kind.starts_with("Writer"));
@@ -281,6 +283,8 @@ async fn a_ticket_s_history_lists_what_happened_to_it_and_meanwhile_to_all() {
         "BookingMoved",
         "CheckedIn",
         "CheckedIn",
+        "CheckedIn",
+        "CheckInUndone",
         "RefundPaid",
         "OpeningDrained",
         "OpeningClosed",

@@ -70,10 +70,11 @@ async fn every_answer_has_an_example() {
         parts.iter().filter(|part| part.get("$ref").is_none()).map(move |part| (name, part))
     });
     for (name, schema) in parts {
-        if name == "Problem" || schema.get("example").is_some() || schema.get("enum").is_some() {
+        let is_file = schema["format"] == "binary";
+        if name == "Problem" || is_file || schema.get("example").is_some() || schema.get("enum").is_some() {
             continue;
         }
-        let required = schema["required"].as_array().unwrap();
+        let required = schema["required"].as_array().cloned().unwrap_or_default();
         for (field, said) in schema["properties"].as_object().unwrap() {
             let of_others = said.to_string().contains("$ref");
             let told = said.get("example").is_some() || said["format"] == "uuid" || said["type"] == "boolean";

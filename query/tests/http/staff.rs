@@ -141,7 +141,7 @@ async fn a_booking_is_found_by_whatever_the_caller_knows_of_it() {
         json!([[["B1"]]])
     );
     let acts = ask(&world, "acts").await.to_string();
-    assert!(acts.contains("A2 → A3 (broken)") && !acts.contains("CheckedIn"), "{acts}");
+    assert!(acts.contains("A2 (broken) → A3") && !acts.contains("CheckedIn"), "{acts}");
 }
 
 #[tokio::test]

@@ -368,6 +368,16 @@ pub(super) fn refund_due(now: Timestamp, id: u8, ticket: Ticket, reason: RefundR
     }
 }
 
+pub(super) fn refund_for(
+    now: Timestamp,
+    id: u8,
+    ticket: Ticket,
+    reason: RefundReason,
+    paid: &[&str],
+) -> RefundDue {
+    RefundDue { seats: Some(seats(paid)), ..refund_due(now, id, ticket, reason) }
+}
+
 // --- commands ---------------------------------------------------------------
 
 pub(super) fn hold(hold: u8, ticket: Ticket, names: &[&str]) -> Command {

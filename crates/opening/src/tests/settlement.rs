@@ -201,13 +201,14 @@ fn who_confirms_late_without_a_payment_has_no_more_seats_than_anybody() {
 #[test]
 fn a_payment_for_other_seats_than_the_hold_has_by_then_goes_back() {
     let mut swapped = ann_holds().and(swapped(at(3), 1, ANN, &["A1"], &["A2", "A3"]));
-    let refund = refund_due(at(3), 1, ANN, RefundReason::OtherSeats);
-    swapped.when(confirm_for(1, 1, "p-1", &["A1", "A2"])).then(refund.clone());
-    swapped.when(confirm_for(1, 1, "p-1", &["A2"])).then(refund.clone());
-    swapped.when(confirm_for(1, 1, "p-1", &["Z9"])).then(refund.clone());
+    for paid in [&["A1", "A2"][..], &["A2"], &["Z9"]] {
+        let mut refund = refund_for(at(3), 1, ANN, RefundReason::OtherSeats, paid);
+        refund.fares.0 = seats(paid).into_iter().map(|seat| (seat, Default::default())).collect();
+        swapped.when(confirm_for(1, 1, "p-1", paid)).then(refund);
+    }
     swapped.when(confirm_for(1, 1, "p-1", &["A3", "A2"])).then(booked(at(3), 1, ANN, &["A2", "A3"]));
     swapped.when(confirm_for(1, 1, "p-1", &[])).then_invalid("seats");
-    swapped.happened(refund.into());
+    swapped.happened(refund_for(at(3), 1, ANN, RefundReason::OtherSeats, &["A2"]).into());
     swapped.when(confirm_for(1, 1, "p-1", &["A2", "A3"])).then_repeated();
     swapped.when(confirm_for(2, 1, "p-2", &["A2", "A3"])).event();
 }

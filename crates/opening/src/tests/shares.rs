@@ -40,7 +40,13 @@ fn who_pays_late_keeps_the_seats_and_other_payments_go_back_whole() {
     let mut ann = ann_holds_twice();
     ann.when(confirm(1, 1, "p-1")).then(late(1, &ROW));
     ann.happened(late(1, &ROW).into());
-    ann.when(confirm(2, 2, "p-1")).then(refund_due(at(303), 2, ANN, RefundReason::TooManySeats));
+    ann.when(confirm(2, 2, "p-1")).then(refund_for(
+        at(303),
+        2,
+        ANN,
+        RefundReason::TooManySeats,
+        &["B1", "B2"],
+    ));
     // Whoever asks before the money moves is spared the way back.
     let refusal = Refusal::TooManySeats { max_seats: 4, held: 0, booked: 4 };
     ann.when_by(Actor::Visitor(ANN), start_payment(2, 1)).then_refused(refusal);
@@ -101,7 +107,7 @@ fn all_tickets_of_one_person_have_one_share() {
 
     let mut kim = kim_comes_again().and(held(at(303), 2, BEN, &["B1"]));
     kim.done(confirm(1, 1, "p-1"));
-    kim.when(confirm(2, 2, "p-1")).then(refund_due(at(303), 2, BEN, RefundReason::TooManySeats));
+    kim.when(confirm(2, 2, "p-1")).then(refund_for(at(303), 2, BEN, RefundReason::TooManySeats, &["B1"]));
 }
 
 #[test]
