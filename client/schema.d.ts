@@ -1359,6 +1359,11 @@ export interface components {
             decimal: components["schemas"]["DecimalMark"];
             price: components["schemas"]["Price"];
         };
+        /**
+         * @description The unit of a price table's amounts.
+         * @enum {string}
+         */
+        AmountUnit: "major" | "minor" | "thousands" | "ten-thousands";
         /** @description The public randomness beacon that the draw waits for. */
         BeaconDocument: {
             /**
@@ -1727,7 +1732,23 @@ export interface components {
             as_of: string;
             /** Format: uuid */
             booking: string;
-            /** @description Each seat's label, ticket type and price. */
+            /**
+             * @description Each seat's label, ticket type and price.
+             * @example [
+             *       {
+             *         "category": "Prime",
+             *         "number": "7",
+             *         "price": {
+             *           "amount": 9000,
+             *           "currency": "KRW"
+             *         },
+             *         "row": "G",
+             *         "seat": "G7",
+             *         "ticket_type": "Youth",
+             *         "zone": "Floor"
+             *       }
+             *     ]
+             */
             places: components["schemas"]["Place"][];
             /**
              * @description The QR code, as returned to the visitor who booked.
@@ -1982,6 +2003,8 @@ export interface components {
         };
         /** @description A validation error and its location. */
         FileFault: {
+            /** @description The columns or units to choose from. */
+            candidates?: components["schemas"]["MappingCandidate"][];
             file: components["schemas"]["CheckedFile"];
             kind: components["schemas"]["FileFaultKind"];
             /** @description Line number in the price table, from 1. */
@@ -1996,7 +2019,7 @@ export interface components {
          * @description Error type.
          * @enum {string}
          */
-        FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous";
+        FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit";
         /** @description An opening's visitor flow statistics. */
         FlowDocument: {
             /**
@@ -2625,6 +2648,19 @@ export interface components {
             key: string;
             name: string;
         };
+        /** @description A possible column or unit. To choose it, repeat the request with `value` in `field`. */
+        MappingCandidate: {
+            field: components["schemas"]["MappingField"];
+            /** @description The column's heading or first cell, or the unit's meaning. */
+            label: string;
+            /** @description A column's number from 1, or a unit. */
+            value: string;
+        };
+        /**
+         * @description A request field that selects a column or unit.
+         * @enum {string}
+         */
+        MappingField: "name_column" | "price_columns" | "type_column" | "unit";
         /** @description A message shown to all visitors. */
         MessageBody: {
             /**
@@ -2896,15 +2932,24 @@ export interface components {
              */
             currency?: string | null;
             decimal?: components["schemas"]["DecimalMark"] | null;
+            /** @description Column with the categories or seats: its heading, or its number from 1. */
+            name_column?: string | null;
             /** @description The plan file, base64-encoded. */
             plan: string;
-            /** @description The price table (CSV), base64-encoded. Amounts are in major units. */
+            /** @description Columns with prices, by heading or number. Several are ticket types, and the first is the default. */
+            price_columns?: string[] | null;
+            /** @description The price table (CSV), base64-encoded. Amounts are in major units, unless `unit` is set. */
             prices?: string | null;
+            /** @description Column that names the ticket type, in a table with a row for each category and type. */
+            type_column?: string | null;
+            unit?: components["schemas"]["AmountUnit"] | null;
         };
         /** @description The parsed plan and prices, and any errors. */
         PlanCheckDocument: {
             /** @description The first 1,000 errors; empty if the files are valid. */
             faults: components["schemas"]["FileFault"][];
+            /** @description Line numbers of the price table's titles, totals and footnotes. */
+            ignored_lines: number[];
             /** @description The plan, ready to add to an opening. Null if it has errors. Excludes the price table if that has errors. */
             plan: Record<string, never> | null;
             /** @description The successfully parsed lines of the price table. */
@@ -2985,13 +3030,15 @@ export interface components {
              */
             currency: string;
         };
-        /** @description A parsed line of the price table. */
+        /** @description A parsed price. A line of the table has one for each ticket type. */
         PriceLine: components["schemas"]["Priced"] & {
             /** @description Line number, from 1. */
             line: number;
             price: components["schemas"]["Price"];
             /** @description The line's cells, as written in the file. */
             text: string;
+            /** @description Absent for a seat, and in a table without ticket types. */
+            ticket_type?: string | null;
         };
         /** @description What a price applies to. */
         Priced: {
