@@ -210,7 +210,7 @@ const seats = {
   payAgain: "Zurück zur Zahlung",
   payingScreen: "Wir prüfen Ihre Zahlung",
   payingNote: "Bitte zahlen Sie nicht noch einmal. Sie können diese Seite schließen: Ihr Ticket erscheint hier, sobald die Zahlung bestätigt ist.",
-  payingLate: "Kommt sie zu spät und sind die Plätze weg, erhalten Sie Ihr Geld zurück.",
+  payingLate: "Kommt die Zahlung zu spät und sind die Plätze weg, erhalten Sie Ihr Geld zurück.",
   payBy: (at) => `Bitte zahlen Sie bis ${at}.`,
   payByLabel: "Zahlbar bis",
   payByText: "Sie können gehen: Ihre Plätze bleiben bis zur Zahlungsfrist gesichert. Sobald die Zahlung eingeht, finden Sie Ihr Ticket auf dieser Seite, auf diesem Gerät.",

@@ -210,7 +210,7 @@ const seats = {
   payAgain: "Back to payment",
   payingScreen: "We are checking your payment",
   payingNote: "Please do not pay again. You may close this page: your ticket appears here as soon as the payment is confirmed.",
-  payingLate: "If it comes too late and the seats are gone, you get your money back.",
+  payingLate: "If your payment arrives too late and the seats are gone, you get your money back.",
   payBy: (at) => `Pay by ${at}.`,
   payByLabel: "Pay by",
   payByText: "You can leave: your seats stay held until the payment deadline. Once the payment arrives, your ticket is on this page, on this device.",

@@ -210,7 +210,7 @@ const seats = {
   payAgain: "Volver al pago",
   payingScreen: "Estamos comprobando tu pago",
   payingNote: "No pagues otra vez. Puedes cerrar esta página: tu entrada aparecerá aquí en cuanto se confirme el pago.",
-  payingLate: "Si llega demasiado tarde y los asientos ya no están, recuperas tu dinero.",
+  payingLate: "Si el pago llega demasiado tarde y los asientos ya no están, recuperas tu dinero.",
   payBy: (at) => `Paga antes del ${at}.`,
   payByLabel: "Plazo de pago",
   payByText: "Puedes salir: tus asientos siguen reservados hasta el plazo de pago. Cuando llegue el pago, tu entrada estará en esta página, en este dispositivo.",

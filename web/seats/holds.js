@@ -35,7 +35,8 @@ export class Holds {
   get slow() { return this.live.filter(({ payBy }) => payBy); }
 
   #keep() {
-    this.session.remember("holds", this.all.map(({ hold, secret, body, bookingId, code, wasPaying }) => ({ hold, secret, body, bookingId, code, wasPaying })));
+    this.session.remember("holds", this.all.map(({ hold, secret, body, bookingId, code, wasPaying, paymentId }) => (
+      { hold, secret, body, bookingId, code, wasPaying, paymentId })));
   }
 
   #send({ secret }, method, path, body) {
@@ -108,7 +109,15 @@ export class Holds {
   async startPayment(kept) {
     // One that has ended cannot begin again.
     if (!kept.paying || !kept.paymentId) kept.paymentId = uuid();
+    // Going back to the shop must continue its order, not open a second one.
+    this.#keep();
     this.#told(kept, await this.#change(kept, "PUT", `/holds/${kept.hold}/payments/${kept.paymentId}`, {}));
+  }
+
+  /** After a failed payment, the next attempt is a new one, even if the shop has not ended the last. */
+  forgetPayments() {
+    for (const kept of this.all) kept.paymentId = undefined;
+    this.#keep();
   }
 
   async release(kept) {

@@ -164,6 +164,7 @@ export class SeatWindow {
     say($("map-loading"), hall ? null : words.loading);
     if (!hall) return;
     this.#draw(hall);
+    this.#dropWithdrawnTypes();
     panels.legend({ words, tag, hall });
     panels.clash({ words, tag, clash: this.#clash, take: (seats) => this.#takeInstead(seats) });
     const left = orphans(this.#chosen, auditorium.isFree);
@@ -273,6 +274,16 @@ export class SeatWindow {
     return offers.find(({ type }) => type === this.#types.get(seat)) ?? offers[0] ?? { price: seat.price };
   }
 
+  /** Such a seat falls back to the default type, usually at a higher price. */
+  #dropWithdrawnTypes() {
+    for (const seat of this.#chosen) {
+      const picked = this.#types.get(seat);
+      if (!picked || picked === this.#fareOf(seat).type) continue;
+      this.#types.delete(seat);
+      this.notice(this.words.typeGone);
+    }
+  }
+
   get #ticketTypes() {
     const types = this.#chosen.map((seat) => [seat.id, this.#fareOf(seat).type]).filter(([, type]) => type);
     return types.length > 0 ? { ticket_types: Object.fromEntries(types) } : {};
@@ -291,7 +302,10 @@ export class SeatWindow {
   async #begin() {
     this.#begun = true;
     const failed = this.words.payFailed[takePayment()];
-    if (failed) this.notice(failed);
+    if (failed) {
+      this.notice(failed);
+      this.#holds.forgetPayments();
+    }
     this.#paysAgain = Boolean(failed);
     const code = ticketCode();
     if (code) await this.checkout.find(code);

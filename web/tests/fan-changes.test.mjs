@@ -70,6 +70,10 @@ test("ticket types are chosen per seat, and the ticket follows whatever staff do
   assert.match(await page.getAttribute('[data-seat="G6"]', "aria-label") ?? "", /30,000원/);
   assert.ok(await mapShare() >= 0.55, `${await mapShare()} while choosing`);
   await looksWell(page, "types-chosen-phone");
+  await showing({ prices: { category_prices: { Prime: won(30_000) }, ticket_types: [{ name: "Adult" }] } });
+  await shows(page, "#seat-notice", "권종");
+  await showing({ prices: { category_prices: { Prime: won(30_000) } } });
+  await page.selectOption("#chosen [name=type-G8]", "Youth");
   await page.click("#hold");
   await shows(page, "#held .picked", "50,000원");
   await showing({ prices: { category_prices: { Prime: won(99_000) } } });

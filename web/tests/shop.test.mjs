@@ -114,6 +114,11 @@ test("from the lobby through the shop to a discounted booking by bank transfer, 
 test("who comes back from a card that is declined has the seats still, and pays another way", async () => {
   const { opening, context, page } = await atTheShop(PHONE);
   await toThePayment(page);
+  const first = page.url();
+  await page.goto(`${service.base}/openings/${opening}`);
+  await page.click("#held a[id^=pay-]");
+  await page.waitForSelector("#cards:not([hidden])");
+  assert.equal(page.url(), first, "going back to the shop continues the same payment");
   await page.click("[value=declined]");
   await page.waitForFunction(() => document.getElementById("seat-notice")?.textContent.includes("승인되지"));
   assert.ok(!page.url().includes("declined"), "a reload does not tell it again");
