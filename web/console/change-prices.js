@@ -61,10 +61,14 @@ export function reprice(shell, showing, plan) {
       if (fault()) return [fault()];
       const { category_prices: standard, seat_prices: own, ticket_types: then } = overridden(plan, pricesFor(showing));
       const [count, apart] = [counted(showings().length, "showing", "개 회차"), Object.keys(own).length];
+      const tableOf = (/** @type {Showing} */ { prices }) => JSON.stringify([prices?.category_prices ?? {}, prices?.ticket_types ?? []]);
+      const differing = showings().filter((one) => tableOf(one) !== tableOf(showing)).length;
       return [
         say(`New holds in ${count} get these prices at once.`, `${count}의 새 선점부터 바로 적용됩니다.`),
         `${then[0] ? typeTitle(then, then[0].name) : say("Standard prices", "기본 가격")}: ${listed(standard) || say("none", "없음")}`,
         ...then.slice(1).map(({ name, category_prices: prices }) => `${typeTitle(then, name)}: ${listed(prices)}`),
+        differing > 0 && say(`Other showings whose different prices are replaced, also those that you did not edit: ${differing}.`,
+          `가격이 다른 ${differing}개 회차는 수정하지 않은 항목까지 이 가격으로 바뀝니다.`),
         apart > 0 && say(`Seats that keep a price of their own: ${apart}.`, `가격을 따로 정한 ${apart}석은 그대로입니다.`),
         say("Existing holds and bookings keep their prices.", "기존 선점과 예매의 가격은 바뀌지 않습니다."),
       ];

@@ -15,7 +15,7 @@ export async function mount(section, shell) {
   const { showing: id, plan, cancelled, prices: own } = first;
   const { hall, prices } = await shell.plan(plan);
   const kinds = kindsOf(shell, first, prices);
-  let kind = kinds.correct;
+  let [kind, hasSent] = [kinds.correct, false];
   const [title, fields, follows, reason] = [html("h2"), html("div", { class: "fields" }, kind.fields),
     html("ul", { class: "follows" }), reasonField()];
   const deed = html("button", { class: "main", form: "changed", name: "change" });
@@ -39,7 +39,10 @@ export async function mount(section, shell) {
     const { showing } = stake;
     // Prices are sent whole, so a form with old ones would undo a colleague's change.
     const isRepriced = JSON.stringify(showing.prices) !== JSON.stringify(own);
-    if (showing.cancelled !== cancelled || showing.plan !== plan || isRepriced) return void shell.mount();
+    if (showing.cancelled !== cancelled || showing.plan !== plan || isRepriced) {
+      if (!hasSent) shell.tell(say("Someone else changed this showing, so the form was reloaded.", "다른 사람이 이 회차를 변경하여 양식을 다시 불러왔습니다."), true);
+      return void shell.mount();
+    }
     show(fields, { ends_at: null, venue: null, region: null, ...showing, ...titlesOf(showing), hall: hall.name });
     redraw(title, `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`, cancelled && say(": cancelled", ": 취소됨"));
     redraw(follows, kind.follows(stake).map((line) => line && html("li", {}, line)));
@@ -52,6 +55,7 @@ export async function mount(section, shell) {
     if (Object.keys(patch).length === 0) return shell.tell(say("Nothing was changed.", "변경된 내용이 없습니다."), true);
     const patches = [...kind.others?.() ?? [], /** @type {const} */ ([id, patch])];
     let count = 0;
+    hasSent = true;
     try {
       for (const [showing, body] of patches) {
         await shell.command("PATCH", `/showings/${showing}`, body, reason.input.value);

@@ -27,8 +27,11 @@ function lineOf(prices, seat, held) {
   const chosen = choice("type", titles, "0");
   const fare = () => fares[chosen.selectedIndex];
   chosen.setAttribute("aria-label", say(`Ticket type of ${seat.label}`, `${seat.label} 권종`));
-  chosen.addEventListener("input", () => { paid.value = amountOf(fare().price); });
-  return { seat, chosen, paid, fare, price: () => priceOf(paid.value, currency) };
+  let isWaived = false;
+  const waive = () => { [paid.value, isWaived] = ["0", true]; };
+  paid.addEventListener("input", () => { isWaived = false; });
+  chosen.addEventListener("input", () => { if (!isWaived) paid.value = amountOf(fare().price); });
+  return { seat, chosen, paid, fare, waive, price: () => priceOf(paid.value, currency) };
 }
 
 /** @param {import("./seat-deeds.js").Chosen} chosen @param {import("./booking-deeds.js").Hold} [held] The house's hold of these seats */
@@ -43,7 +46,7 @@ export async function book({ shell, showing, seats, prices }, held) {
   }
 
   function waive() {
-    for (const { paid } of lines) paid.value = "0";
+    for (const line of lines) line.waive();
     add();
   }
 

@@ -109,6 +109,9 @@ test("the box office sells by ticket type at what was paid, cancels one seat, re
   await page.selectOption("[aria-label='Ticket type of G2']", { label: "Youth" });
   await says(page, ".sale", "Total: ₩74,000");
   await page.click("[name=complimentary]");
+  await page.selectOption("[aria-label='Ticket type of G1']", { label: "Youth" });
+  await page.selectOption("[aria-label='Ticket type of G1']", { label: "Adult" });
+  await says(page, ".sale", "Total: ₩0");
   await page.fill("[aria-label='Paid for G1']", "25,000");
   await page.fill("[aria-label='Paid for G2']", "20000");
   await looksWhole(page, "console-sale-phone", PHONE.viewport);
