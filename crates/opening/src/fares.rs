@@ -46,18 +46,18 @@ impl Opening {
         {
             return Err(invalid(seat, "this seat is not in `seats`".to_owned()));
         }
-        for (index, place) in seats.iter().zip(hall.places(seats.iter().copied())) {
+        let places = hall.places(seats.iter().copied());
+        for (index, place) in seats.iter().zip(&places) {
             let asked = ticket_types.get(&place.seat).map(String::as_str);
-            let kept = swapped.filter(|hold| hold.seats.contains(index)).map(|hold| hold.fares.of(&place));
+            let kept = swapped.filter(|hold| hold.seats.contains(index)).map(|hold| hold.fares.of(place));
             if kept.is_some_and(|kept| asked.is_none() || kept.ticket_type.as_deref() == asked) {
                 continue;
             }
             let unknown =
                 || format!("the ticket type `{}` is not sold for this seat", asked.unwrap_or_default());
             let fare = prices.fare(&hall.prices, &place.seat, &place.category, asked);
-            fares.set(&place, fare.ok_or_else(|| invalid(&place.seat, unknown()))?);
+            fares.set(place, fare.ok_or_else(|| invalid(&place.seat, unknown()))?);
         }
-        let places = hall.places(seats.iter().copied());
         let mut currencies = places.iter().filter_map(|place| Some(fares.of(place).price?.currency));
         if swapped.is_some() && currencies.next().is_some_and(|first| currencies.any(|other| other != first))
         {
