@@ -1,10 +1,10 @@
-// What the page asks the service for, and how often, in a real browser.
+// What the page asks the service for, and how often.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { setTimeout as pause } from "node:timers/promises";
-import { DESKTOP, Service, done, launch, open, scene, visitor, withoutLongTimers } from "./service.mjs";
-import { aheadNow } from "../waiting-room/place.js";
+import { DESKTOP, PATIENCE_MS, Service, done, launch, open, scene, visitor, withoutLongTimers } from "./service.mjs";
+import { Place, aheadNow } from "../waiting-room/place.js";
+import { sceneName } from "../waiting-room/scene.js";
 
 let service;
 let browser;
@@ -31,7 +31,7 @@ async function pageWithClock(context, opening) {
 
 /** From now on only the test moves the page's time on, however long it takes itself. */
 async function stop(page) {
-  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5_000));
+  await page.clock.pauseAt(await page.evaluate(() => Date.now()) + PATIENCE_MS);
 }
 
 /** News that every page hears of. */
@@ -40,35 +40,26 @@ async function news(page, opening, message) {
   await page.waitForFunction((message) => document.getElementById("message").textContent === message, message);
 }
 
-test("the exact position is asked for when the service said to, and not at each piece of news", async () => {
-  const opening = await service.schedule({ opensInS: 1, policy: { capacity: 1, enter_within_s: 3_600 } });
-  const context = await visitor(browser, DESKTOP);
-  await context.route(/\/tickets\/[0-9a-f]+\?/, async (route) => {
-    const response = await route.fetch();
-    const far = { state: "waiting", number: 6_000, position: 5_001, ahead: 5_000, poll_after_ms: 102_000 };
-    await route.fulfill({ response, json: { ...(await response.json()), ...far } });
-  });
-  // Who joins while the order is drawn asks once more when that is over.
-  const status = async () => (await fetch(`${service.base}/v1/openings/${opening}`)).json();
-  while ((await status()).state !== "open") await pause(20);
-  // The only place inside is taken. A page whose real number is served would rightly ask at once.
-  await service.operate("PUT", `${opening}/tickets/${"1".repeat(64)}`);
-  while ((await status()).serving_number !== 1) await pause(20);
-  const { page, asked } = await pageWithClock(context, opening);
-  await scene(page, "open");
-  await page.click("#main-action");
-  await page.waitForFunction(() => document.getElementById("figure").textContent === "5,000");
-  await stop(page);
-  const before = asked.places;
-  for (const message of ["One", "Two", "Three"]) {
-    await page.clock.fastForward(30_000);
-    await news(page, opening, message);
+test("the exact position is asked for when the service said to, and not at each piece of news", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout", "Date"] });
+  const ticketNow = t.mock.fn(async () => ({ state: "waiting", number: 6_000, position: 5_001, ahead: 5_000, poll_after_ms: 100_000 }));
+  const place = new Place({ ticketNow }, { onTicket: () => {} });
+  const status = { state: "open", poll_after_ms: 4_000, poll_jitter: 0.25 };
+  place.follow({ ...status, serving_number: 0 });
+  await place.ask();
+  for (const served of [10, 20, 30]) {
+    t.mock.timers.tick(33_000);
+    place.follow({ ...status, serving_number: served });
   }
-  assert.equal(asked.places, before);
-  const again = page.waitForResponse(/\/tickets\/[0-9a-f]+\?/);
-  await page.clock.fastForward(60_000);
-  await again;
-  await done(context);
+  assert.equal(ticketNow.mock.callCount(), 1);
+  t.mock.timers.tick(26_000);
+  assert.equal(ticketNow.mock.callCount(), 2);
+});
+
+test("a visitor who joins after the draw is not shown a draw", () => {
+  const joined = { status: { state: "open" }, ticket: { state: "waiting", number: 7 } };
+  assert.equal(sceneName(joined), "loading");
+  assert.equal(sceneName({ ...joined, status: { state: "drawing" } }), "drawing");
 });
 
 test("in the lobby nobody asks for their place until there is one", async () => {

@@ -42,7 +42,9 @@ export function sceneName({ status, ticket, missing, refused, isDrawn, booked, c
     if (ticket.state === "admitted") return "turn";
     if (ticket.state === "away") return "away";
     if (BEFORE.includes(status.state)) return "lobby";
-    if (!ticket.number || ticket.position === null || ticket.position === undefined) return "drawing";
+    if (!ticket.number) return "drawing";
+    // A join's response has the number but no position. After the draw, that visitor was never part of it.
+    if (ticket.position === null || ticket.position === undefined) return isDrawn || status.state === "drawing" ? "drawing" : "loading";
     if (isDrawn) return "drawn";
     if (status.state === "paused") return "paused";
     return status.sold_out ? "sold-out" : "waiting";
