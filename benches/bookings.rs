@@ -87,6 +87,7 @@ fn scheduled(seats: usize) -> Event {
             ends_at: None,
             prices: Default::default(),
             region: None,
+            external_id: None,
             venue: None,
         }],
         poster: None,

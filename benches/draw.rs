@@ -113,7 +113,10 @@ fn lobby(visitors: u32) -> Opening {
     fold(&mut opening, scheduled.into());
     for number in 0..visitors {
         let ticket = ticket(b'c', number);
-        fold(&mut opening, VisitorJoined { at: Timestamp(1), ticket, number: None, subject: None }.into());
+        fold(
+            &mut opening,
+            VisitorJoined { at: Timestamp(1), ticket, number: None, subject: None, source: None }.into(),
+        );
     }
     opening
 }

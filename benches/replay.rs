@@ -60,6 +60,7 @@ fn with_seats(schedule: &mut Schedule, seats: u64) {
         ends_at: None,
         prices: Default::default(),
         region: None,
+        external_id: None,
         venue: None,
     };
     schedule.showings = (0..seats.div_ceil(SEATS)).map(showing).collect();

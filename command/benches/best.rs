@@ -82,7 +82,8 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
     let at = Timestamp(1);
     let name = PlanName::new("hall").unwrap();
     let (expires_at, leave_by) = (Timestamp(1_000_000), Timestamp(1_000_000));
-    let joined = |ticket, number| VisitorJoined { at, ticket, number: Some(number), subject: None };
+    let joined =
+        |ticket, number| VisitorJoined { at, ticket, number: Some(number), subject: None, source: None };
     let events: Vec<Event> = vec![
         OpeningScheduled {
             titles: Default::default(),
@@ -108,6 +109,7 @@ fn opening(plan: Plan, seats: Vec<SeatId>) -> Opening {
                 ends_at: None,
                 prices: Default::default(),
                 region: None,
+                external_id: None,
                 venue: None,
             }],
             poster: None,

@@ -77,6 +77,7 @@ pub(crate) fn opening(seats: usize) -> Opening {
             ends_at: None,
             prices: Default::default(),
             region: None,
+            external_id: None,
             venue: None,
         }],
         seed_commitment: Hash::default(),
@@ -95,7 +96,10 @@ pub(crate) fn d5_is_taken() -> Refusal {
     happened(&mut opening, OpeningOpened { at: NOW });
     let [ann, ben] = [Ticket([1; 32]), Ticket([2; 32])];
     for (ticket, number) in [(ann, 1), (ben, 2)] {
-        happened(&mut opening, VisitorJoined { at: NOW, ticket, number: Some(number), subject: None });
+        happened(
+            &mut opening,
+            VisitorJoined { at: NOW, ticket, number: Some(number), subject: None, source: None },
+        );
         happened(&mut opening, VisitorEntered { at: NOW, ticket, leave_by });
     }
     let (hold, showing, seats) = (HoldId(Uuid::from_u128(1)), evening(), vec![seat(5)]);

@@ -1,6 +1,6 @@
 //! Whom and what an event is about.
 
-use crate::event::Event;
+use crate::event::{Event, TicketsRemoved, VisitsEnded};
 use crate::ids::{RefundId, SeatId, ShowingId, Ticket};
 use crate::states::SeatState;
 use crate::{ledger, sale_events, setup_events, writer_events};
@@ -23,12 +23,20 @@ impl Event {
             Self::VisitorsWentAway(event) => event.tickets.iter().for_each(each),
             Self::VisitorsReturned(event) => event.tickets.iter().for_each(each),
             Self::VisitorEntered(event) => each(&event.ticket),
-            Self::VisitsEnded(event) => event.visits.iter().for_each(|visit| each(&visit.ticket)),
+            Self::VisitorWaitlisted(event) => each(&event.ticket),
+            Self::VisitsEnded(VisitsEnded { visits, .. })
+            | Self::TicketsRemoved(TicketsRemoved { visits, .. }) => {
+                visits.iter().for_each(|visit| each(&visit.ticket));
+            }
             sale_events!() => ledger::each(self, |entry| {
                 entry.ticket.iter().filter(|_| !entry.is_first_half()).for_each(&mut each);
             }),
             // The draw is about the whole lobby.
-            Self::LobbyClosed(_) | Self::DrawHeld(_) | setup_events!() | writer_events!() => {}
+            Self::LobbyClosed(_)
+            | Self::DrawHeld(_)
+            | Self::SourceRuled(_)
+            | setup_events!()
+            | writer_events!() => {}
         }
     }
 

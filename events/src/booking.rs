@@ -196,6 +196,9 @@ pub struct BookingCancelled {
     /// Whether nothing was paid for `freed`, so that no refund is due.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unpaid: bool,
+    /// Why `freed` are blocked instead of going on sale.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blocked: Option<String>,
 }
 
 /// A booking has other seats of its showing: as many, at the same prices.

@@ -54,7 +54,7 @@ impl Event {
                     || event.plans.values().any(|plan| !plan.is_of_format_1())
                     || !event.titles.is_empty()
                     || event.showings.iter().any(needs_2),
-                event.policy.max_payment_s.is_some()
+                is_of_format_3(&event.policy)
                     || event.poster.is_some()
                     || event.plans.values().any(|plan| !plan.details.ticket_types.is_empty())
                     || event.showings.iter().any(needs_3),
@@ -70,7 +70,7 @@ impl Event {
             Self::PolicyChanged(event) => in_both(
                 is_of_format_2(&event.policy)
                     || event.changed.iter().any(|rule| RULES_OF_FORMAT_2.contains(&rule.as_str())),
-                event.policy.max_payment_s.is_some(),
+                is_of_format_3(&event.policy),
             ),
             Self::SeatsUnblocked(event) => Needs { first: 1, added: [Some(event.by_hand), None] },
             Self::SeatsHeld(event) => in_3(1, !event.fares.is_empty()),
@@ -80,9 +80,10 @@ impl Event {
             Self::BookingConfirmed(event) => {
                 in_both(!event.payment_reference.is_of_format_1(), !event.fares.is_empty())
             }
-            Self::BookingCancelled(event) => {
-                in_both(!event.payment_reference.is_of_format_1(), !event.fares.is_empty() || event.unpaid)
-            }
+            Self::BookingCancelled(event) => in_both(
+                !event.payment_reference.is_of_format_1(),
+                !event.fares.is_empty() || event.unpaid || event.blocked.is_some(),
+            ),
             Self::BookingMoved(event) => in_3(2, !event.fares.is_empty()),
             Self::CheckedIn(event) => in_3(2, !event.seats.is_empty()),
             Self::RefundDue(event) => in_both(
@@ -90,21 +91,26 @@ impl Event {
                 event.seats.is_some() || !event.fares.is_empty(),
             ),
             Self::RefundPaid(_) => since(2),
-            Self::KeysChanged(_) | Self::CheckInUndone(_) | Self::CodeReplaced(_) => since(3),
-            Self::SeatsBlocked(_)
-            | Self::MessageChanged(_)
+            Self::SeatsBlocked(event) => in_3(1, event.until.is_some() || !event.kept.is_empty()),
+            Self::VisitorJoined(event) => in_3(1, event.source.is_some()),
+            Self::VisitorsAdmitted(event) => in_3(1, event.waitlist),
+            Self::KeysChanged(_)
+            | Self::CheckInUndone(_)
+            | Self::CodeReplaced(_)
+            | Self::VisitorWaitlisted(_)
+            | Self::TicketsRemoved(_)
+            | Self::SourceRuled(_) => since(3),
+            Self::MessageChanged(_)
             | Self::OpeningOpened(_)
             | Self::OpeningPaused(_)
             | Self::OpeningResumed(_)
             | Self::OpeningDrained(_)
             | Self::OpeningClosed(_)
             | Self::RefusalsCounted(_)
-            | Self::VisitorJoined(_)
             | Self::TicketMoved(_)
             | Self::VisitorLeft(_)
             | Self::LobbyClosed(_)
             | Self::DrawHeld(_)
-            | Self::VisitorsAdmitted(_)
             | Self::AdmissionsExpired(_)
             | Self::VisitorsWentAway(_)
             | Self::VisitorsReturned(_)
@@ -127,6 +133,7 @@ fn needs_3(showing: &Showing) -> bool {
     showing.ends_at.is_some()
         || showing.venue.is_some()
         || showing.region.is_some()
+        || showing.external_id.is_some()
         || !showing.prices.is_empty()
 }
 
@@ -142,4 +149,16 @@ fn is_of_format_2(policy: &Policy) -> bool {
         || policy.only_while_seats_last
         || policy.books_again
         || policy.cancel_until_s.is_some()
+}
+
+/// Whether builds that read format 2 do not know a rule that is in force.
+fn is_of_format_3(policy: &Policy) -> bool {
+    policy.max_payment_s.is_some()
+        || policy.max_per_source.is_some()
+        || policy.max_per_source_after_draw.is_some()
+        || policy.return_within_s.is_some()
+        || policy.waitlist_enter_within_s.is_some()
+        || policy.rejoin
+        || !policy.groups.is_empty()
+        || !policy.phases.is_empty()
 }

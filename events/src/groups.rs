@@ -37,6 +37,9 @@ macro_rules! queue_events {
             | $crate::event::Event::VisitorsReturned(_)
             | $crate::event::Event::VisitorEntered(_)
             | $crate::event::Event::VisitsEnded(_)
+            | $crate::event::Event::VisitorWaitlisted(_)
+            | $crate::event::Event::TicketsRemoved(_)
+            | $crate::event::Event::SourceRuled(_)
     };
 }
 

@@ -218,15 +218,15 @@ impl TryFrom<String> for RefundId {
     }
 }
 
-macro_rules! bytes32 {
-    ($(#[$doc:meta])* $name:ident, $expected:literal) => {
+macro_rules! hex_id {
+    ($(#[$doc:meta])* $name:ident, $bytes:literal, $expected:literal) => {
         $(#[$doc])*
         #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
-        pub struct $name(pub [u8; 32]);
+        pub struct $name(pub [u8; $bytes]);
 
         impl fmt::Display for $name {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str(const_hex::Buffer::<32>::new().format(&self.0))
+                f.write_str(const_hex::Buffer::<$bytes>::new().format(&self.0))
             }
         }
 
@@ -238,10 +238,10 @@ macro_rules! bytes32 {
 
         impl FromStr for $name {
             type Err = InvalidId;
-            /// Reads 64 lower-case hexadecimal digits.
+            /// Reads lower-case hexadecimal digits.
             fn from_str(text: &str) -> Result<Self, InvalidId> {
                 let invalid = InvalidId { expected: $expected };
-                if text.len() != 64 || text.bytes().any(|b| b.is_ascii_uppercase()) {
+                if text.len() != 2 * $bytes || text.bytes().any(|b| b.is_ascii_uppercase()) {
                     return Err(invalid);
                 }
                 const_hex::decode_to_array(text).map(Self).map_err(|_| invalid)
@@ -250,7 +250,7 @@ macro_rules! bytes32 {
 
         impl Serialize for $name {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                serializer.serialize_str(const_hex::Buffer::<32>::new().format(&self.0))
+                serializer.serialize_str(const_hex::Buffer::<$bytes>::new().format(&self.0))
             }
         }
 
@@ -272,14 +272,18 @@ macro_rules! bytes32 {
     };
 }
 
-bytes32!(
+hex_id!(
     /// A visitor's place in one opening's queue: SHA-256 of their secret.
     /// Public; knowing one is never a right.
-    Ticket, "expected a ticket: 64 lower-case hexadecimal digits"
+    Ticket, 32, "expected a ticket: 64 lower-case hexadecimal digits"
 );
-bytes32!(
+hex_id!(
     /// A 32-byte hash, written as 64 lower-case hexadecimal digits.
-    Hash, "expected a hash: 64 lower-case hexadecimal digits"
+    Hash, 32, "expected a hash: 64 lower-case hexadecimal digits"
+);
+hex_id!(
+    /// Where a join came from: a hash of its IPv4 address or IPv6 /64, keyed with the opening's subject key.
+    Source, 8, "expected a source: 16 lower-case hexadecimal digits"
 );
 
 impl Ticket {

@@ -5,7 +5,7 @@
 //!
 //! An event's entries depend on that event alone, so a projection can resume anywhere without state of its own.
 
-use crate::event::{CheckInUndone, Event, RefundReason, ReleasedHold};
+use crate::event::{CheckInUndone, Event, RefundReason, ReleasedHold, TicketsRemoved, VisitsEnded};
 use crate::ids::{
     ActedBy, BookingId, CheckInId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
 };
@@ -233,6 +233,7 @@ pub fn entries<'a>(event: &'a Event, actor: Option<ActedBy<'a>>) -> Vec<Entry<'a
 
 pub(crate) fn each<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>)) {
     match event {
+        Event::SeatsBlocked(event) if event.seats.is_empty() => {}
         Event::SeatsBlocked(event) => {
             add(Entry::new(Cause::Blocked(&event.reason)).on(&event.showing, &event.seats))
         }
@@ -279,8 +280,9 @@ pub(crate) fn each<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>)) {
         Event::VisitorLeft(event) => {
             event.released.iter().for_each(|hold| add(Entry::ended(Cause::Released, event.ticket, hold)));
         }
-        Event::VisitsEnded(event) => {
-            for visit in &event.visits {
+        Event::VisitsEnded(VisitsEnded { visits, .. })
+        | Event::TicketsRemoved(TicketsRemoved { visits, .. }) => {
+            for visit in visits {
                 visit.released.iter().for_each(|hold| add(Entry::ended(Cause::Released, visit.ticket, hold)));
             }
         }
@@ -301,6 +303,9 @@ pub(crate) fn each<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>)) {
                 refund: (!event.unpaid).then_some(RefundId { booking: event.booking, seats_left }),
                 ..cancelled.on(&event.showing, &event.freed).leaving(&event.remaining, &event.fares)
             });
+            if let Some(reason) = &event.blocked {
+                add(Entry::new(Cause::Blocked(reason)).on(&event.showing, &event.freed));
+            }
         }
         Event::BookingMoved(event) => {
             let from = Cause::MovedFrom { blocked: event.blocked.as_deref() };
@@ -363,6 +368,8 @@ pub(crate) fn each<'a>(event: &'a Event, mut add: impl FnMut(Entry<'a>)) {
         | Event::VisitorsWentAway(_)
         | Event::VisitorsReturned(_)
         | Event::VisitorEntered(_)
+        | Event::VisitorWaitlisted(_)
+        | Event::SourceRuled(_)
         | writer_events!() => {}
     }
 }

@@ -129,7 +129,7 @@ pub struct HouseSeatsReleased {
     pub unblocked: Vec<SeatId>,
 }
 
-/// Seats of a showing are not sold any more, with the reason.
+/// Seats of a showing are taken off sale, with the reason.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SeatsBlocked {
     /// When this was decided.
@@ -140,6 +140,12 @@ pub struct SeatsBlocked {
     pub seats: Vec<SeatId>,
     /// Why.
     pub reason: String,
+    /// When they go on sale again, if the policy's `return_within_s` withholds them. No view exposes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<Timestamp>,
+    /// Other seats, which were blocked until some time and now stay blocked.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub kept: Vec<SeatId>,
 }
 
 /// Blocked seats are free again.

@@ -275,6 +275,9 @@ pub struct Showing {
     /// Prices that override the plan's for new holds.
     #[serde(default, skip_serializing_if = "Prices::is_empty")]
     pub prices: Prices,
+    /// Its id in the operator's own system. Showings of two openings with the same one are the same performance.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub external_id: Option<String>,
 }
 
 impl Plan {

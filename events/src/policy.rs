@@ -3,7 +3,7 @@
 use garde::Validate;
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::time::Timestamp;
+use crate::time::{Timestamp, rfc3339};
 
 /// How a hold becomes a booking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -93,7 +93,7 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true, example = 2_000_000))]
     pub max_tickets: u32,
     /// Whether to refuse a hold that leaves an isolated free seat, if another selection of its size would not.
-    #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub no_single_seat: bool,
@@ -104,7 +104,7 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true, example = 7200))]
     pub wheelchair_until_s: Option<u32>,
     /// Whether a companion seat can be held only with its wheelchair space, until that space is on general sale.
-    #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub companion_with_wheelchair: bool,
@@ -116,7 +116,7 @@ pub struct Policy {
     pub join: Join,
     /// Whether a booking must list the seats that were paid for, which prevents swapping them for more expensive
     /// ones during payment.
-    #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub booking_names_seats: bool,
@@ -126,13 +126,13 @@ pub struct Policy {
     #[cfg_attr(feature = "schema", schema(required = true, example = 0))]
     pub sold_until_s: i32,
     /// Whether to admit visitors only while seats are left for them, so that nobody enters a sold-out sale.
-    #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub only_while_seats_last: bool,
     /// Whether a visit continues after a booking, until it expires or the person has `max_seats`. With a limit of
     /// four, a visitor can book two seats and then two more.
-    #[serde(deserialize_with = "switch", skip_serializing_if = "is_off")]
+    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
     #[garde(skip)]
     #[cfg_attr(feature = "schema", schema(required = true))]
     pub books_again: bool,
@@ -148,9 +148,80 @@ pub struct Policy {
     #[garde(inner(range(min = 5, max = 1_209_600)))]
     #[cfg_attr(feature = "schema", schema(required = true, example = 86_400))]
     pub max_payment_s: Option<u32>,
+    /// Maximum number of live queue tickets without a claim from one IPv4 address or IPv6 /64. If null, sources are
+    /// neither limited nor recorded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(range(min = 1, max = 2_000_000)))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 10))]
+    pub max_per_source: Option<u32>,
+    /// A higher limit per source once the lobby has closed, so that visitors who share an address can join behind
+    /// the draw. If null, `max_per_source` still applies.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(range(min = 1, max = 2_000_000)))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 100))]
+    pub max_per_source_after_draw: Option<u32>,
+    /// Cancelled seats, and holds that end in a sold-out showing, stay off sale until the visits under way have
+    /// ended, and then for a random time of up to this many seconds. Requires `only_while_seats_last`. If null,
+    /// they go on sale at once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(range(min = 1, max = 86_400)))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 600))]
+    pub return_within_s: Option<u32>,
+    /// Seconds that a visitor on the waitlist has to enter. Requires `only_while_seats_last`. If null, there is no
+    /// waitlist.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[garde(inner(range(min = 5, max = 86_400)))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = 1800))]
+    pub waitlist_enter_within_s: Option<u32>,
+    /// Whether a person with a claim can join again at the back after their turn, while under `max_seats`.
+    #[serde(deserialize_with = "or_default", skip_serializing_if = "is_off")]
+    #[garde(skip)]
+    #[cfg_attr(feature = "schema", schema(required = true))]
+    pub rejoin: bool,
+    /// If not empty, a claim's `groups` must include one of these. Requires `join` to be `claim`.
+    #[serde(deserialize_with = "or_default", skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 32), inner(length(min = 1, max = 64)))]
+    #[cfg_attr(feature = "schema", schema(required = true, example = json!([])))]
+    pub groups: Vec<String>,
+    /// Upcoming phases, in order. When one starts, it changes this policy and leaves the list.
+    #[serde(deserialize_with = "or_default", skip_serializing_if = "Vec::is_empty")]
+    #[garde(length(max = 16), dive)]
+    #[cfg_attr(feature = "schema", schema(required = true, example = json!([])))]
+    pub phases: Vec<Phase>,
+}
+
+/// A scheduled change of who may join and of the seat limit, such as the general sale after a presale.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Validate)]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
+pub struct Phase {
+    /// When it starts.
+    #[serde(with = "rfc3339")]
+    #[garde(skip)]
+    #[cfg_attr(feature = "schema", schema(value_type = String, format = DateTime, example = "2026-03-02T11:00:00Z"))]
+    pub starts_at: Timestamp,
+    /// Who may join: `anyone` or `claim`.
+    #[garde(skip)]
+    #[cfg_attr(feature = "schema", schema(value_type = String, example = "anyone"))]
+    pub join: Join,
+    /// Replaces the policy's `groups`. If omitted, no group is required.
+    #[serde(default, deserialize_with = "or_default")]
+    #[garde(length(max = 32), inner(length(min = 1, max = 64)))]
+    #[cfg_attr(feature = "schema", schema(required = false, example = json!([])))]
+    pub groups: Vec<String>,
+    /// Replaces the policy's `max_seats`, which counts the seats of all phases. If null, the limit stays.
+    #[serde(default)]
+    #[garde(inner(range(min = 1, max = 100)))]
+    #[cfg_attr(feature = "schema", schema(example = 4))]
+    pub max_seats: Option<u32>,
 }
 
 impl Policy {
+    /// Whether it requires claims now or in a later phase.
+    pub fn uses_claims(&self) -> bool {
+        self.join == Join::Claim || self.phases.iter().any(|phase| phase.join == Join::Claim)
+    }
+
     /// Until when a showing is sold.
     pub fn sold_until(&self, starts_at: Timestamp) -> Timestamp {
         Timestamp(starts_at.0.saturating_add(i64::from(self.sold_until_s) * 1_000))
@@ -178,8 +249,10 @@ fn is_a_day(seconds: &i32) -> bool {
     *seconds == A_DAY_S
 }
 
-/// Null is off, as what is off is not written.
-fn switch<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D::Error> {
+/// Null is the default, which is not written.
+fn or_default<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
+    deserializer: D,
+) -> Result<T, D::Error> {
     Option::deserialize(deserializer).map(Option::unwrap_or_default)
 }
 
@@ -212,6 +285,13 @@ impl Default for Policy {
             books_again: false,
             cancel_until_s: None,
             max_payment_s: None,
+            max_per_source: None,
+            max_per_source_after_draw: None,
+            return_within_s: None,
+            waitlist_enter_within_s: None,
+            rejoin: false,
+            groups: Vec::new(),
+            phases: Vec::new(),
         }
     }
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::booking::ReleasedHold;
-use crate::ids::{AdmissionId, Hash, Ticket};
+use crate::ids::{AdmissionId, Hash, Source, Ticket};
 use crate::time::Timestamp;
 
 /// Where a ticket stands.
@@ -24,7 +24,7 @@ pub enum TicketState {
     Done,
     /// Final: left by their own will, or the place moved.
     Left,
-    /// Final: missed too often, or stayed to the end without a booking.
+    /// Final: missed too often, stayed to the end without a booking, or was removed.
     Spent,
 }
 
@@ -48,6 +48,9 @@ pub struct VisitorJoined {
     /// Keyed hash of who they are, where the policy asks for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub subject: Option<Hash>,
+    /// Where the join came from, if the policy limits sources.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<Source>,
 }
 
 /// The same person took their place over with another ticket.
@@ -144,6 +147,9 @@ pub struct VisitorsAdmitted {
     pub serving_number: u32,
     /// When the rate allows the next one.
     pub next_admission_at: Timestamp,
+    /// Whether they are on the waitlist, so that the shop notifies them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub waitlist: bool,
 }
 
 /// Admitted visitors did not enter in time.
@@ -205,4 +211,52 @@ pub struct VisitsEnded {
     pub at: Timestamp,
     /// Which.
     pub visits: Vec<EndedVisit>,
+}
+
+/// A waiting visitor stays present without heartbeats, until they are admitted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct VisitorWaitlisted {
+    /// When this was decided.
+    pub at: Timestamp,
+    /// Their ticket.
+    pub ticket: Ticket,
+}
+
+/// An operator removed queue tickets. Nobody else's number changes.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TicketsRemoved {
+    /// When this was decided.
+    pub at: Timestamp,
+    /// Each is spent, or done after a booking. Its holds are released, including those with slow payments.
+    pub visits: Vec<EndedVisit>,
+    /// Their source, if they were removed by source.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<Source>,
+    /// Why. The visitors see it.
+    pub reason: String,
+}
+
+/// How joins without a claim are treated that come from one source.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(utoipa::ToSchema))]
+pub enum SourceRule {
+    /// The policy's limit applies.
+    #[default]
+    Limited,
+    /// No limit applies.
+    Exempt,
+    /// All are refused.
+    Blocked,
+}
+
+/// An operator exempted or blocked a source, or undid that.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SourceRuled {
+    /// When this was decided.
+    pub at: Timestamp,
+    /// Which source.
+    pub source: Source,
+    /// Its rule from now on.
+    pub rule: SourceRule,
 }

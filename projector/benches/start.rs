@@ -80,7 +80,7 @@ fn history(events: u64, visitors: u64) -> impl Iterator<Item = Record> {
             visitor => {
                 let ticket = Ticket(Sha256::digest(n.to_be_bytes()).into());
                 let number = Some(u32::try_from(visitor).unwrap());
-                VisitorJoined { at: Timestamp(1), ticket, number, subject: None }.into()
+                VisitorJoined { at: Timestamp(1), ticket, number, subject: None, source: None }.into()
             }
         };
         let opening = OpeningId::new(&format!("premiere-{}", at / each)).unwrap();

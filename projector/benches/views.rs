@@ -92,6 +92,7 @@ fn scheduled(seats: usize) -> Event {
             ends_at: None,
             prices: Default::default(),
             region: None,
+            external_id: None,
             venue: None,
         }],
         poster: None,
@@ -101,7 +102,14 @@ fn scheduled(seats: usize) -> Event {
 
 fn joined(number: u32, known: bool) -> Event {
     let number_told = known.then_some(number);
-    VisitorJoined { at: Timestamp(1), ticket: ticket(number), number: number_told, subject: None }.into()
+    VisitorJoined {
+        at: Timestamp(1),
+        ticket: ticket(number),
+        number: number_told,
+        subject: None,
+        source: None,
+    }
+    .into()
 }
 
 /// As a projection does it: one step is judged while the last one is applied.

@@ -42,7 +42,14 @@ impl Feed {
         let mut pen = Pen::new(store);
         pen.write(scheduled(begun, now)).await;
         for ticket in &self.cohort {
-            pen.write(VisitorJoined { at: begun, ticket: *ticket, number: None, subject: None }).await;
+            pen.write(VisitorJoined {
+                at: begun,
+                ticket: *ticket,
+                number: None,
+                subject: None,
+                source: None,
+            })
+            .await;
         }
         let cohort_root = merkle_root(&self.cohort);
         pen.write(LobbyClosed { at: begun, cohort_root, count: WAITING }).await;
@@ -58,6 +65,7 @@ impl Feed {
                 enter_by: at.plus_s(120),
                 serving_number: number,
                 next_admission_at: at.plus_s(1),
+                waitlist: false,
             })
             .await;
         }

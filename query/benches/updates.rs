@@ -87,7 +87,14 @@ async fn tell(connections: usize) {
         let mut ticket = [1; 32];
         ticket[..8].copy_from_slice(&change.to_le_bytes());
         for pen in [&mut line, &mut seats] {
-            pen.write(VisitorJoined { at: now, ticket: Ticket(ticket), number: None, subject: None }).await;
+            pen.write(VisitorJoined {
+                at: now,
+                ticket: Ticket(ticket),
+                number: None,
+                subject: None,
+                source: None,
+            })
+            .await;
             pen.step().await;
         }
         let begun = now_us();

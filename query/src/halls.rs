@@ -75,6 +75,10 @@ pub(crate) struct ShowingDocument {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "Seoul")]
     region: Option<String>,
+    /// The performance's id in the operator's own system, if known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "0013-20260302-01-4")]
+    external_id: Option<String>,
     /// Prices that override the plan's, if any.
     #[serde(skip_serializing_if = "Prices::is_empty")]
     #[schema(required = false)]
@@ -104,6 +108,7 @@ impl Showings {
             ends_at: showing.ends_at,
             venue: showing.venue.clone(),
             region: showing.region.clone(),
+            external_id: showing.external_id.clone(),
             prices: showing.prices.clone(),
         };
         let listed: Vec<_> = showings.iter().map(document).collect();

@@ -83,6 +83,9 @@ struct HappenedDocument {
     /// The door at which the guests checked in.
     #[serde(skip_serializing_if = "Option::is_none")]
     door: Option<String>,
+    /// Why an operator removed the ticket.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reason: Option<String>,
 }
 
 /// A visitor's history.
@@ -178,5 +181,6 @@ fn document(happened: Happened, partition: Partition, drawn: Option<u32>) -> Hap
         reference: details.reference,
         refund: details.refund,
         door: details.door,
+        reason: details.reason,
     }
 }

@@ -5,7 +5,7 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Serialize;
 use usher_events::ids::OpeningId;
-use usher_events::policy::{Join, Payment, Policy};
+use usher_events::policy::{Join, Payment, Phase, Policy};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
@@ -47,6 +47,13 @@ struct RulesDocument {
     books_again: bool,
     cancel_until_s: Option<u32>,
     max_payment_s: Option<u32>,
+    max_per_source: Option<u32>,
+    max_per_source_after_draw: Option<u32>,
+    return_within_s: Option<u32>,
+    waitlist_enter_within_s: Option<u32>,
+    rejoin: bool,
+    groups: Vec<String>,
+    phases: Vec<Phase>,
 }
 
 /// An opening's policy.
@@ -84,7 +91,14 @@ impl From<&Policy> for RulesDocument {
             books_again,
             cancel_until_s,
             max_payment_s,
-        } = *policy;
+            max_per_source,
+            max_per_source_after_draw,
+            return_within_s,
+            waitlist_enter_within_s,
+            rejoin,
+            groups,
+            phases,
+        } = policy.clone();
         Self {
             capacity,
             admissions_per_minute,
@@ -108,6 +122,13 @@ impl From<&Policy> for RulesDocument {
             books_again,
             cancel_until_s,
             max_payment_s,
+            max_per_source,
+            max_per_source_after_draw,
+            return_within_s,
+            waitlist_enter_within_s,
+            rejoin,
+            groups,
+            phases,
         }
     }
 }

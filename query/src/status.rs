@@ -142,6 +142,14 @@ struct Rules {
     /// Visitors can cancel until this many seconds before a showing. If null, they cannot cancel.
     #[schema(required = true, example = 86_400)]
     cancel_until_s: Option<u32>,
+    /// Whether a person can join again after their turn, while under `max_seats`.
+    rejoin: bool,
+    /// Whether visitors can join a waitlist while no seat is left.
+    waitlist: bool,
+    /// When the next phase starts, if there is one.
+    #[serde(with = "rfc3339::option", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-03-02T11:00:00Z")]
+    next_phase_at: Option<Timestamp>,
 }
 
 /// The showings in a status. A compact one leaves them to `.../showings`.
@@ -309,6 +317,9 @@ fn document<'a>(
             misses: status.policy.misses,
             books_again: status.policy.books_again,
             cancel_until_s: status.policy.cancel_until_s,
+            rejoin: status.policy.rejoin,
+            waitlist: status.policy.waitlist_enter_within_s.is_some(),
+            next_phase_at: status.policy.phases.first().map(|phase| phase.starts_at),
         },
         rate: Rate {
             limit_per_minute: status.policy.admissions_per_minute,

@@ -48,7 +48,9 @@ pub(crate) fn join_rates(config: &Config) -> Result<Arc<JoinRateLimits>, RoleErr
     let proxies = Proxies::new(&limits.trusted_proxies)
         .map_err(|error| RoleError::Setting(format!("limits.trusted_proxies: {error}")))?;
     let (address, opening) = (limits.joins_per_address_per_minute, limits.joins_per_opening_per_second);
-    Ok(Arc::new(JoinRateLimits::new(address, opening, proxies)))
+    let exempt = Proxies::new(&limits.exempt_networks)
+        .map_err(|error| RoleError::Setting(format!("limits.exempt_networks: {error}")))?;
+    Ok(Arc::new(JoinRateLimits::new(address, opening, proxies).exempting(exempt)))
 }
 
 /// Says in `readiness`, once there is one, which proxy has all who come through

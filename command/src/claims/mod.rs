@@ -81,26 +81,44 @@ impl Claims {
 
     /// Who `person` is in `opening`, if that can be said without asking anyone.
     pub fn known_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
-        self.keys.as_ref()?.known_subject(opening, person)
+        self.known_key(opening)?.subject(person)
     }
 
     /// Who `person` is in `opening`. Only for openings that ask for claims: it
     /// makes the opening's key.
     pub async fn subject(&self, opening: &OpeningId, person: &Person) -> Result<Hash, NoSubject> {
-        self.subject_checked(opening, person, async { Ok(true) }).await
+        let key = self.key(opening, async { Ok(true) }).await?;
+        key.subject(person).ok_or_else(|| StoreFault("invalid key length".to_owned()).into())
     }
 
-    /// Like [`Claims::subject`], but creates the key only if `is_unused` says that nobody has
-    /// joined under an earlier one.
-    pub(crate) async fn subject_checked(
+    /// The opening's key, if it is in memory.
+    pub(crate) fn known_key(&self, opening: &OpeningId) -> Option<SubjectKey> {
+        self.keys.as_ref()?.known(opening)
+    }
+
+    /// The opening's key. It is created only if `is_unused` says that nobody has joined under an earlier one.
+    pub(crate) async fn key(
         &self,
         opening: &OpeningId,
-        person: &Person,
         is_unused: impl Future<Output = Result<bool, StoreFault>>,
-    ) -> Result<Hash, NoSubject> {
+    ) -> Result<SubjectKey, NoSubject> {
         match &self.keys {
-            Some(keys) => keys.subject(opening, person, is_unused).await,
+            Some(keys) => keys.key(opening, is_unused).await,
             None => Err(StoreFault("not configured".to_owned()).into()),
         }
+    }
+
+    /// The same for a join without a claim; none if it is unavailable.
+    pub(crate) async fn key_for_source(
+        &self,
+        opening: &OpeningId,
+        is_unused: impl Future<Output = Result<bool, StoreFault>>,
+    ) -> Option<SubjectKey> {
+        self.keys.as_ref()?.key_for_source(opening, is_unused).await
+    }
+
+    /// Whether there is a store for keys: only then may a policy limit sources.
+    pub(crate) fn has_store(&self) -> bool {
+        self.keys.is_some()
     }
 }

@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 use std::fmt;
+use std::net::IpAddr;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
@@ -11,7 +12,7 @@ use hmac::{Hmac, Mac};
 use secrecy::{ExposeSecret, SecretBox};
 use sha2::Sha256;
 use tracing::{error, warn};
-use usher_events::ids::{Hash, OpeningId};
+use usher_events::ids::{Hash, OpeningId, Source};
 
 use super::verify::Person;
 
@@ -20,6 +21,9 @@ use super::verify::Person;
 const FRESH_FOR: Duration = Duration::from_secs(60);
 /// How long a key in memory is used while the store cannot be asked.
 const KEPT_FOR: Duration = Duration::from_secs(600);
+/// How long a join waits for the store before it goes on without a source, and how long joins then skip the store.
+const SOURCE_TIMEOUT: Duration = Duration::from_secs(2);
+const SOURCE_BACKOFF: Duration = Duration::from_secs(10);
 /// From so many keys in memory on, those that are old are let go.
 const MANY: usize = 1_024;
 
@@ -51,13 +55,24 @@ impl SubjectKey {
 
     /// Who `person` is in the log: HMAC-SHA-256 over issuer and subject, each
     /// preceded by its length as 8 bytes little-endian.
-    fn subject(&self, person: &Person) -> Option<Hash> {
+    pub(crate) fn subject(&self, person: &Person) -> Option<Hash> {
         let mut mac = Hmac::<Sha256>::new_from_slice(self.bytes()).ok()?;
         for part in [person.issuer.as_bytes(), person.subject.as_bytes()] {
             mac.update(&(part.len() as u64).to_le_bytes());
             mac.update(part);
         }
         Some(Hash(mac.finalize().into_bytes().into()))
+    }
+
+    /// An address in the log: the first 8 bytes of HMAC-SHA-256 over `source:` and the IPv4 address or IPv6 /64.
+    pub(crate) fn source(&self, address: IpAddr) -> Option<Source> {
+        let mut mac = Hmac::<Sha256>::new_from_slice(self.bytes()).ok()?;
+        mac.update(b"source:");
+        match address {
+            IpAddr::V4(address) => mac.update(&address.octets()),
+            IpAddr::V6(address) => mac.update(&address.octets()[..8]),
+        }
+        mac.finalize().into_bytes().first_chunk().copied().map(Source)
     }
 }
 
@@ -123,38 +138,76 @@ pub(super) struct SubjectKeys {
     read: RwLock<HashMap<OpeningId, (StoredKey, Instant)>>,
     /// When a missing key was last logged, so that a crowd does not flood the log.
     reported: Mutex<Option<Instant>>,
+    /// Held while the store is asked, so that a crowd makes one request.
+    loading: tokio::sync::Mutex<()>,
+    /// When each opening's key last failed to load for a source.
+    failed: Mutex<HashMap<OpeningId, Instant>>,
 }
 
 impl SubjectKeys {
     pub(super) fn new(store: Arc<dyn SubjectKeyStore>) -> Self {
-        Self { store, read: RwLock::default(), reported: Mutex::default() }
+        Self {
+            store,
+            read: RwLock::default(),
+            reported: Mutex::default(),
+            loading: Default::default(),
+            failed: Mutex::default(),
+        }
     }
 
-    /// Who `person` is in `opening`, if its key is in memory.
-    pub(super) fn known_subject(&self, opening: &OpeningId, person: &Person) -> Option<Hash> {
+    /// The key of `opening`, if it is in memory.
+    pub(super) fn known(&self, opening: &OpeningId) -> Option<SubjectKey> {
         match self.recent(opening, FRESH_FOR)? {
-            StoredKey::Key(key) => key.subject(person),
+            StoredKey::Key(key) => Some(key),
             StoredKey::Destroyed => None,
         }
     }
 
-    /// Who `person` is in `opening`. Creates a missing key only if `is_unused` says that nobody
+    /// The key of `opening`. Creates a missing key only if `is_unused` says that nobody
     /// has joined under an earlier one.
-    pub(super) async fn subject(
+    pub(super) async fn key(
         &self,
         opening: &OpeningId,
-        person: &Person,
         is_unused: impl Future<Output = Result<bool, StoreFault>>,
-    ) -> Result<Hash, NoSubject> {
-        let kept = match self.recent(opening, FRESH_FOR) {
-            Some(kept) => kept,
-            None => self.ask(opening, is_unused).await?,
-        };
-        match kept {
-            StoredKey::Key(key) => {
-                key.subject(person).ok_or_else(|| StoreFault("invalid key length".to_owned()).into())
-            }
+    ) -> Result<SubjectKey, NoSubject> {
+        let usable = |stored| match stored {
+            StoredKey::Key(key) => Ok(key),
             StoredKey::Destroyed => Err(NoSubject::Destroyed),
+        };
+        let _loading = match (self.loading.try_lock(), self.recent(opening, KEPT_FOR)) {
+            (Ok(loading), _) => loading,
+            (Err(_), Some(cached)) => return usable(cached),
+            (Err(_), None) => self.loading.lock().await,
+        };
+        match self.recent(opening, FRESH_FOR) {
+            Some(fresh) => usable(fresh),
+            None => usable(self.ask(opening, is_unused).await?),
+        }
+    }
+
+    /// The same for a join without a claim, which must not depend on the store: none if that fails or is slow.
+    pub(super) async fn key_for_source(
+        &self,
+        opening: &OpeningId,
+        is_unused: impl Future<Output = Result<bool, StoreFault>>,
+    ) -> Option<SubjectKey> {
+        let failed = || self.failed.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_backing_off = failed().get(opening).is_some_and(|at| at.elapsed() < SOURCE_BACKOFF);
+        if !is_backing_off {
+            let cause = match tokio::time::timeout(SOURCE_TIMEOUT, self.key(opening, is_unused)).await {
+                Ok(Ok(key)) => return Some(key),
+                Ok(Err(cause)) => cause,
+                Err(_) => StoreFault("timed out".to_owned()).into(),
+            };
+            let mut failed = failed();
+            failed.retain(|_, at| at.elapsed() < SOURCE_BACKOFF);
+            if failed.insert(opening.clone(), Instant::now()).is_none() {
+                warn!(%opening, %cause, "cannot load the subject key; without a cached one, joins are not limited by source");
+            }
+        }
+        match self.recent(opening, KEPT_FOR)? {
+            StoredKey::Key(key) => Some(key),
+            StoredKey::Destroyed => None,
         }
     }
 

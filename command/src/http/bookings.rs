@@ -8,7 +8,7 @@ use serde::Deserialize;
 use tracing::warn;
 use usher_events::ids::{Actor, BookingId, HoldId, OpeningId, PaymentReference, RefundId, SeatId};
 use usher_events::plan::Money;
-use usher_http::body::{IdempotencyKey, Json, Path};
+use usher_http::body::{IdempotencyKey, Json, Path, Query};
 use usher_http::problem::Problem;
 use usher_opening::{Command, Resource};
 use utoipa_axum::router::OpenApiRouter;
@@ -102,7 +102,10 @@ async fn confirm(
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/bookings/{booking}", tag = "seats",
     security(("merchant" = []), ("operator" = []), ("visitor" = [])),
-    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path)),
+    params(
+        ("opening" = String, Path), ("booking" = uuid::Uuid, Path),
+        ("block" = Option<String>, Query, description = "Staff only: keep the seats off sale, for this reason")
+    ),
     responses(
         (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
@@ -115,15 +118,37 @@ async fn cancel(
     State(state): State<Shared>,
     Path((opening, booking)): Path<(OpeningId, BookingId)>,
     Customer(actor): Customer,
+    Query(how): Query<Cancellation>,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, None, actor, Command::Cancel { booking, seat: None }).await)
+    let command = how.command(&actor, booking, None)?;
+    answer::as_change(state.decide(opening, None, actor, command).await)
+}
+
+#[derive(Deserialize)]
+struct Cancellation {
+    block: Option<String>,
+}
+
+impl Cancellation {
+    fn command(self, actor: &Actor, booking: BookingId, seat: Option<SeatId>) -> Result<Command, Problem> {
+        match (self.block, actor) {
+            (None, _) => Ok(Command::Cancel { booking, seat }),
+            (Some(reason), Actor::Operator(_)) => Ok(Command::CancelAndBlock { booking, seat, reason }),
+            (Some(_), _) => {
+                Err(Problem::invalid("block", "only an operator or the box office can block seats"))
+            }
+        }
+    }
 }
 
 /// Cancel one seat of a booking; the others stay booked.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/bookings/{booking}/seats/{seat}", tag = "seats",
     security(("merchant" = []), ("operator" = []), ("visitor" = [])),
-    params(("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("seat" = String, Path)),
+    params(
+        ("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("seat" = String, Path),
+        ("block" = Option<String>, Query, description = "Staff only: keep the seat off sale, for this reason")
+    ),
     responses(
         (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
         (status = 403, description = "Problem `merchant-cancels` with `until`: visitors cannot cancel, or the \
@@ -137,8 +162,9 @@ async fn cancel_seat(
     State(state): State<Shared>,
     Path((opening, booking, seat)): Path<(OpeningId, BookingId, SeatId)>,
     Customer(actor): Customer,
+    Query(how): Query<Cancellation>,
 ) -> Result<Response, Problem> {
-    let command = Command::Cancel { booking, seat: Some(seat) };
+    let command = how.command(&actor, booking, Some(seat))?;
     answer::as_change(state.decide(opening, None, actor, command).await)
 }
 

@@ -222,3 +222,19 @@ impl FromRequestParts<Shared> for Owner {
         Ok(Self(state.keys.caller(&parts.headers)?.visitor_of(&ticket)?))
     }
 }
+
+/// The [`Owner`], or an [`Operator`].
+pub(super) struct OwnerOrOperator(pub(super) Actor);
+
+impl FromRequestParts<Shared> for OwnerOrOperator {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &Shared) -> Result<Self, Problem> {
+        match state.keys.caller(&parts.headers)? {
+            Caller::Operator(_) | Caller::Staff(_) => {
+                Operator::from_request_parts(parts, state).await.map(|Operator(actor)| Self(actor))
+            }
+            _ => Owner::from_request_parts(parts, state).await.map(|Owner(actor)| Self(actor)),
+        }
+    }
+}

@@ -10,6 +10,7 @@ mod door_codes;
 mod forward;
 mod heartbeats;
 mod holds;
+mod joining;
 mod openapi;
 mod openings;
 mod passes;
@@ -21,6 +22,7 @@ mod relay;
 mod running;
 mod seating;
 mod showings;
+mod sources;
 mod tickets;
 
 use std::sync::Arc;
@@ -102,7 +104,7 @@ impl CommandState {
         let id = id.or_else(|| command.own_id(&digest));
         let Some(id) = id else { return Err(Problem::malformed("an `Idempotency-Key` is required")) };
         // Anyone may join with any ticket; every other command shows a secret.
-        let joins = matches!(command, Command::Join { .. } | Command::JoinAs { .. });
+        let joins = matches!(command, Command::Join { .. } | Command::JoinWith { .. });
         if let (Actor::Visitor(ticket), false) = (&actor, joins) {
             self.writers.sign_of_life(opening, ticket);
         }
@@ -136,6 +138,7 @@ fn routes() -> OpenApiRouter<Shared> {
         .merge(receipts::routes())
         .merge(beacon::routes())
         .merge(tickets::routes())
+        .merge(sources::routes())
         .merge(heartbeats::routes())
         .merge(holds::routes())
         .merge(payments::routes())

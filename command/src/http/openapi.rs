@@ -87,6 +87,8 @@ pub(super) struct ShowingAnswer {
     venue: Option<String>,
     #[schema(example = "Seoul")]
     region: Option<String>,
+    #[schema(example = "0013-20260302-01-4")]
+    external_id: Option<String>,
     /// Prices that override the plan's, if any.
     prices: Option<Prices>,
     #[schema(example = "gangnam-1")]

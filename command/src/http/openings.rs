@@ -128,6 +128,9 @@ struct ShowingBody {
     /// The venue's city or region.
     #[schema(example = "Seoul")]
     region: Option<String>,
+    /// The performance's id in your own system. The console and `usher audit check` report two showings with one id.
+    #[schema(example = "0013-20260302-01-4")]
+    external_id: Option<String>,
     /// Prices that override the plan's.
     prices: Option<Prices>,
 }
@@ -152,8 +155,19 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for WithPlans<T> {
 
 impl ShowingBody {
     fn showing(self) -> Showing {
-        let Self { showing, title, titles, starts_at, time_zone, plan, ends_at, venue, region, prices } =
-            self;
+        let Self {
+            showing,
+            title,
+            titles,
+            starts_at,
+            time_zone,
+            plan,
+            ends_at,
+            venue,
+            region,
+            external_id,
+            prices,
+        } = self;
         Showing {
             showing,
             title,
@@ -165,6 +179,7 @@ impl ShowingBody {
             ends_at,
             venue,
             region,
+            external_id,
             prices: prices.unwrap_or_default().composed(),
             released: Default::default(),
         }
@@ -225,7 +240,7 @@ async fn schedule_body(
     if let Some(name) = details.keys().next() {
         return Err(Problem::invalid(&format!("details.{name}"), "there is no such plan"));
     }
-    check_join(state, body.policy.join)?;
+    check_supported(state, &body.policy)?;
     let id = schedule_id(&opening);
     let (draw_key_id, seed_commitment) = state.draw_keys.commit(&opening, id).map_err(Problem::internal)?;
     let schedule = Schedule {
@@ -336,36 +351,41 @@ async fn change_policy(
     IdempotencyKey(id): IdempotencyKey,
     Json(patch): Json<Value>,
 ) -> Result<Response, Problem> {
-    check_patch(&patch)?;
-    if patch["join"] == "claim" {
-        check_join(&state, Join::Claim)?;
-    }
+    check_patch(&state, &patch)?;
     answer::as_change(state.decide(opening, Some(id), actor, Command::ChangePolicy { patch }).await)
 }
 
-/// Nobody could join where claims are asked for and none is taken.
-fn check_join(state: &CommandState, join: Join) -> Result<(), Problem> {
-    if join == Join::Claim && !state.claims.are_taken() {
-        return Err(Problem::invalid("policy.join", "no claim issuer is configured (`claims.issuers`)"));
+/// Refuses rules that this deployment cannot enforce.
+fn check_supported(state: &CommandState, policy: &Policy) -> Result<(), Problem> {
+    if policy.uses_claims() && !state.claims.are_taken() {
+        let field = if policy.join == Join::Claim { "policy.join" } else { "policy.phases" };
+        return Err(Problem::invalid(field, "no claim issuer is configured (`claims.issuers`)"));
+    }
+    if policy.max_per_source.is_some() && !state.claims.has_store() {
+        return Err(Problem::invalid(
+            "policy.max_per_source",
+            "`command` needs `postgres.url` to store the key",
+        ));
     }
     Ok(())
 }
 
 /// Every field of the patch is one of a policy's and has its type; whether the
 /// values fit is the aggregate's to say.
-fn check_patch(patch: &Value) -> Result<(), Problem> {
+fn check_patch(state: &CommandState, patch: &Value) -> Result<(), Problem> {
     let Value::Object(changes) = patch else {
         return Err(Problem::invalid("policy", "expected an object with the rules to change"));
     };
-    // Null brings a default back; any value of the field will do here. Who may
-    // join is not written when it is anyone.
-    let any = Policy { join: Join::Claim, ..Policy::default() };
+    // Null brings a default back; any value of the field will do here. Some defaults are not written.
+    let any = Policy { join: Join::Claim, sold_until_s: 0, ..Policy::default() };
     let defaults = serde_json::to_value(any).map_err(Problem::internal)?;
-    for (field, value) in changes {
-        let value = if value.is_null() { defaults.get(field).unwrap_or(value) } else { value };
+    for (field, asked) in changes {
+        let value = if asked.is_null() { defaults.get(field).unwrap_or(asked) } else { asked };
         let alone = Map::from_iter([(field.clone(), value.clone())]);
-        if let Err(error) = serde_json::from_value::<Policy>(Value::Object(alone)) {
-            return Err(Problem::invalid(&format!("policy.{field}"), error.to_string()));
+        let alone = serde_json::from_value::<Policy>(Value::Object(alone));
+        let alone = alone.map_err(|error| Problem::invalid(&format!("policy.{field}"), error.to_string()))?;
+        if !asked.is_null() {
+            check_supported(state, &alone)?;
         }
     }
     Ok(())

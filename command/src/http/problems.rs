@@ -35,6 +35,11 @@ pub(super) fn of_refusal(refusal: &Refusal) -> Problem {
         Refusal::Full { max_tickets } | Refusal::TooManyTickets { max_tickets } => {
             problem.with("max_tickets", max_tickets)
         }
+        Refusal::NotInGroup { retry_at } => problem.with("retry_at", retry_at.map(|at| at.to_rfc3339())),
+        Refusal::SourceLimit { max_tickets, retry_at } => {
+            problem.with("max_tickets", max_tickets).with("retry_at", retry_at.map(|at| at.to_rfc3339()))
+        }
+        Refusal::NoWaitlist { reason } => problem.with("reason", reason),
         Refusal::TooLarge { max_bytes } => problem.with("max_bytes", max_bytes),
         Refusal::NotYourTurn { state, number, position, serving_number } => problem
             .with("state", state)
@@ -90,6 +95,9 @@ pub(super) fn of_refusal(refusal: &Refusal) -> Problem {
         | Refusal::LobbyClosed
         | Refusal::NoBeacon
         | Refusal::ClaimNeeded
+        | Refusal::KeyNeeded
+        | Refusal::SourceBlocked
+        | Refusal::UnknownSource
         | Refusal::InsideElsewhere
         | Refusal::MerchantConfirms
         | Refusal::WrongSeed
@@ -123,6 +131,11 @@ fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
         Refusal::LobbyClosed => (StatusCode::CONFLICT, "The lobby is closed"),
         Refusal::NoBeacon => (StatusCode::CONFLICT, "The draw does not use a beacon"),
         Refusal::ClaimNeeded => (StatusCode::FORBIDDEN, "Entry claim required"),
+        Refusal::NotInGroup { .. } => (StatusCode::FORBIDDEN, "This phase is for other groups"),
+        Refusal::SourceLimit { .. } => (StatusCode::CONFLICT, "Too many queue tickets from this address"),
+        Refusal::SourceBlocked => (StatusCode::FORBIDDEN, "This address is blocked"),
+        Refusal::UnknownSource => (StatusCode::NOT_FOUND, "Source not found"),
+        Refusal::NoWaitlist { .. } => (StatusCode::CONFLICT, "The waitlist is not available"),
         Refusal::InsideElsewhere => (StatusCode::CONFLICT, "The person is inside with another ticket"),
         Refusal::AlreadyServed { .. } => (StatusCode::CONFLICT, "The person already had their turn"),
         Refusal::TooManyTickets { .. } => (StatusCode::CONFLICT, "The person has had too many tickets"),
@@ -145,7 +158,9 @@ fn status_and_title(refusal: &Refusal) -> (StatusCode, &'static str) {
         Refusal::MerchantCancels { .. } => (StatusCode::FORBIDDEN, "Merchant cancellation required"),
         Refusal::TooLarge { .. } => (StatusCode::PAYLOAD_TOO_LARGE, "The request is too large"),
         Refusal::OlderInstances => (StatusCode::SERVICE_UNAVAILABLE, "Unavailable during the upgrade"),
-        Refusal::WrongSeed | Refusal::NotDue => (StatusCode::CONFLICT, "The command cannot be processed now"),
+        Refusal::WrongSeed | Refusal::NotDue | Refusal::KeyNeeded => {
+            (StatusCode::CONFLICT, "The command cannot be processed now")
+        }
     }
 }
 

@@ -11,7 +11,7 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 
 use axum::extract::{ConnectInfo, MatchedPath, Request, State};
-use axum::http::{Method, StatusCode};
+use axum::http::{HeaderMap, Method, StatusCode};
 use axum::middleware::Next;
 use axum::response::Response;
 use governor::Quota;
@@ -35,6 +35,7 @@ pub struct JoinRateLimits {
     by_opening: Option<Rate>,
     proxies: Proxies,
     unlisted: Unlisted,
+    exempt: Proxies,
 }
 
 #[derive(Debug)]
@@ -70,7 +71,20 @@ impl JoinRateLimits {
             }),
             proxies,
             unlisted: Unlisted::default(),
+            exempt: Proxies::default(),
         }
+    }
+
+    /// The same, where joins from `networks` have no source, so that no policy limits them.
+    pub fn exempting(self, networks: Proxies) -> Self {
+        Self { exempt: networks, ..self }
+    }
+
+    /// The address that a join from `peer` counts against; none if its network is exempt.
+    pub(super) fn source(&self, peer: IpAddr, headers: &HeaderMap) -> Option<IpAddr> {
+        let (Origin::Visitor(address) | Origin::Crowd(address) | Origin::Unnamed(address)) =
+            Origin::of(&self.proxies, peer, headers);
+        Some(address).filter(|address| !self.exempt.contain(*address))
     }
 
     /// Waits until joins come through a proxy that is not among the trusted

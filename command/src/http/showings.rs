@@ -54,6 +54,9 @@ struct ShowingFields {
     /// The venue's city or region.
     #[schema(example = "Seoul")]
     region: Option<String>,
+    /// The performance's id in your own system. The console and `usher audit check` report two showings with one id.
+    #[schema(example = "0013-20260302-01-4")]
+    external_id: Option<String>,
     /// Prices that override the plan's.
     prices: Option<Prices>,
 }
@@ -80,7 +83,18 @@ async fn add_showing(
     Operator(actor): Operator,
     Json(body): Json<ShowingFields>,
 ) -> Result<Response, Problem> {
-    let ShowingFields { title, titles, starts_at, time_zone, plan, ends_at, venue, region, prices } = body;
+    let ShowingFields {
+        title,
+        titles,
+        starts_at,
+        time_zone,
+        plan,
+        ends_at,
+        venue,
+        region,
+        external_id,
+        prices,
+    } = body;
     let showing = Showing {
         showing,
         title,
@@ -92,6 +106,7 @@ async fn add_showing(
         ends_at,
         venue,
         region,
+        external_id,
         prices: prices.unwrap_or_default().composed(),
         released: Default::default(),
     };
@@ -137,6 +152,10 @@ struct ShowingChanges {
     #[serde(default, deserialize_with = "named")]
     #[schema(value_type = Option<String>)]
     region: Option<Option<String>>,
+    /// The performance's id in your own system; null removes it.
+    #[serde(default, deserialize_with = "named")]
+    #[schema(value_type = Option<String>)]
+    external_id: Option<Option<String>>,
     /// Prices for new holds. They override the plan's and replace earlier overrides; `{}` restores the plan's.
     /// Existing holds and bookings keep their prices.
     prices: Option<Prices>,
@@ -174,11 +193,23 @@ async fn change_showing(
         ends_at,
         venue,
         region,
+        external_id,
         prices,
     } = body;
     let prices = prices.map(Prices::composed);
-    let patch =
-        ShowingPatch { title, titles, starts_at, time_zone, cancelled, plan, ends_at, venue, region, prices };
+    let patch = ShowingPatch {
+        title,
+        titles,
+        starts_at,
+        time_zone,
+        cancelled,
+        plan,
+        ends_at,
+        venue,
+        region,
+        external_id,
+        prices,
+    };
     answer::as_change(state.decide(opening, Some(id), actor, Command::ChangeShowing { showing, patch }).await)
 }
 

@@ -6,21 +6,20 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
-use usher_events::ids::{Actor, Hash, OpeningId, Ticket};
+use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
-use usher_opening::{Command, Refusal, Resource};
+use usher_opening::Command;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::Owner;
+use super::callers::{Owner, OwnerOrOperator};
 use super::heartbeats::{self, Heard};
+use super::joining::{self, SourceAddress};
 use super::openapi::{EntryAnswer, PresenceAnswer, TicketAnswer};
 use super::relay::Relay;
-use super::{CommandState, Shared, answer, problems};
-use crate::claims::StoreFault;
-use crate::writer::Reply;
+use super::{Shared, answer, problems, sources};
 
 /// The route of joining.
 pub(super) const PATH: &str = "/v1/openings/{opening}/tickets/{ticket}";
@@ -28,6 +27,7 @@ pub(super) const PATH: &str = "/v1/openings/{opening}/tickets/{ticket}";
 pub(super) fn routes() -> OpenApiRouter<Shared> {
     OpenApiRouter::new()
         .routes(routes!(join, leave))
+        .routes(routes!(join_waitlist))
         .routes(routes!(presence))
         .routes(routes!(enter, leave_window))
 }
@@ -44,7 +44,7 @@ pub(super) struct Nothing {}
 #[schema(example = json!({}))]
 struct JoinBody {
     /// An entry claim, required if the policy's `join` is `claim`: a JWT signed by the booking frontend (EdDSA or
-    /// RS256) with `iss`, `aud`, `sub` and `exp`. Otherwise it is verified but not stored.
+    /// RS256) with `iss`, `aud`, `sub` and `exp`, and optionally `groups`. It exempts from the limit per source.
     #[serde(default)]
     #[schema(value_type = Option<String>)]
     claim: Option<SecretString>,
@@ -65,10 +65,12 @@ struct JoinBody {
         (status = 201, description = "Joined; tickets in the lobby have no number yet", body = TicketAnswer),
         (status = 200, description = "Already joined; returns the current ticket"),
         (status = 403, description = "Problem `claim-needed`; `claim-refused` with a reason: malformed, too-large, \
-            algorithm, issuer, unknown-key, signature, audience, expired, not-yet-valid or subject"),
+            algorithm, issuer, unknown-key, signature, audience, expired, not-yet-valid or subject; \
+            `not-in-group`; `source-blocked`"),
         (status = 404, description = "Problem `unknown-opening`"),
         (status = 409, description = "Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with \
-            the state of the person's ticket, or `too-many-tickets`"),
+            the state of the person's ticket, or `too-many-tickets`; `source-limit` with `retry_at` if there is a \
+            place behind the draw"),
         (status = 410, description = "Problem `subjects-destroyed`: the opening ended long ago, and its subject \
             key was destroyed"),
         (status = 429, description = "Problem `too-many-joins`: the per-address or per-opening rate limit was \
@@ -79,80 +81,73 @@ struct JoinBody {
 async fn join(
     State(state): State<Shared>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
+    address: SourceAddress,
     Json(body): Json<JoinBody>,
 ) -> Result<Response, Problem> {
-    let actor = Actor::Visitor(ticket);
-    let command = match body.claim {
-        // In a box: most join without one, and would wait with room for it.
-        Some(claim) => match Box::pin(subject_of(&state, &opening, ticket, claim)).await? {
-            Joined::As(subject) => Command::JoinAs { ticket, subject },
-            Joined::Answered(response) => return Ok(response),
-        },
-        None => Command::Join { ticket },
+    let person = match body.claim {
+        Some(claim) => {
+            // In a box: most join without one, and would wait with room for it.
+            let person =
+                Box::pin(state.claims.verify(claim.expose_secret(), &opening, Timestamp::now())).await;
+            Some(person.map_err(problems::claim_refused)?)
+        }
+        None => None,
     };
-    state.decide(opening, None, actor, command).await
+    let reply = joining::join(&state, &opening, ticket, person.as_ref(), address).await?;
+    answer::respond(&opening, state.writers.partition_of(&opening), reply)
 }
 
-/// What a claim led to.
-enum Joined {
-    /// Its person joins as this subject.
-    As(Hash),
-    /// The opening asks for no claim, or takes nobody: it has answered.
-    Answered(Response),
-}
-
-/// Makes a subject of a claim's person. The opening is asked first whether it
-/// wants one at all, unless it is known to: no key is made for an opening that
-/// does not exist, or keeps no subjects.
-async fn subject_of(
-    state: &CommandState,
-    opening: &OpeningId,
-    ticket: Ticket,
-    claim: SecretString,
-) -> Result<Joined, Problem> {
-    let person = state.claims.verify(claim.expose_secret(), opening, Timestamp::now()).await;
-    let person = person.map_err(problems::claim_refused)?;
-    if let Some(subject) = state.claims.known_subject(opening, &person) {
-        return Ok(Joined::As(subject));
-    }
-    let without = Command::Join { ticket };
-    let reply = state.ask(opening, None, Actor::Visitor(ticket), without)?.await;
-    match reply {
-        Ok(Reply::Refused { refusal, .. }) if *refusal == Refusal::ClaimNeeded => {
-            let subject =
-                state.claims.subject_checked(opening, &person, has_no_subjects(state, opening)).await;
-            subject.map(Joined::As).map_err(problems::no_subject)
-        }
-        reply => {
-            let partition = state.writers.partition_of(opening);
-            answer::respond(opening, partition, reply).map(Joined::Answered)
-        }
-    }
-}
-
-async fn has_no_subjects(state: &CommandState, opening: &OpeningId) -> Result<bool, StoreFault> {
-    match state.writers.ask(opening, Command::AskSubjects).await {
-        Reply::Done { resource, .. } => Ok(*resource == Resource::Subjects { count: 0 }),
-        _ => Err(StoreFault("cannot create a key while the opening's writer is unavailable".to_owned())),
-    }
-}
-
-/// Leave the queue permanently.
+/// Leave the queue permanently, or remove a visitor from it.
+///
+/// An operator's request removes the ticket and releases its holds. It needs a `reason`, which the visitor and
+/// auditors see. The ticket becomes spent, and nobody else's number changes.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/tickets/{ticket}", tag = "queue",
-    security(("visitor" = [])),
+    security(("visitor" = []), ("operator" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
-        (status = 200, description = "Left; returns the current ticket", body = TicketAnswer),
-        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`")
+        (status = 200, description = "Left or removed; returns the current ticket", body = TicketAnswer),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
+        (status = 422, description = "Problem `invalid`: an operator gave no `reason`")
     )
 )]
 async fn leave(
     State(state): State<Shared>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Owner(actor): Owner,
+    OwnerOrOperator(actor): OwnerOrOperator,
 ) -> Result<Response, Problem> {
-    answer::as_change(state.decide(opening, None, actor, Command::Leave { ticket }).await)
+    let command = match actor {
+        Actor::Visitor(_) => Command::Leave { ticket },
+        _ => Command::Remove { ticket, reason: sources::required_reason(&actor)? },
+    };
+    answer::as_change(state.decide(opening, None, actor, command).await)
+}
+
+/// Join the waitlist.
+///
+/// While no seat is left, a waiting visitor can stay in the queue without heartbeats. When their turn comes, the
+/// webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter.
+#[utoipa::path(
+    put, path = "/v1/openings/{opening}/tickets/{ticket}/waitlist", tag = "queue",
+    security(("visitor" = [])),
+    params(("opening" = String, Path), ("ticket" = String, Path)),
+    request_body = Nothing,
+    responses(
+        (status = 201, description = "On the waitlist", body = TicketAnswer),
+        (status = 200, description = "Already on the waitlist"),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
+        (status = 409, description = "Problem `no-waitlist` with a reason: off, seats-left or not-waiting; \
+            `wrong-state`"),
+        (status = 410, description = "Problem `gone`: the ticket is done, left or spent")
+    )
+)]
+async fn join_waitlist(
+    State(state): State<Shared>,
+    Path((opening, ticket)): Path<(OpeningId, Ticket)>,
+    Owner(actor): Owner,
+    Json(Nothing {}): Json<Nothing>,
+) -> Result<Response, Problem> {
+    state.decide(opening, None, actor, Command::JoinWaitlist { ticket }).await
 }
 
 /// Send a heartbeat.

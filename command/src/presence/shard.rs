@@ -31,6 +31,7 @@ pub(super) struct Known {
     /// 0: none.
     pub(super) number: u32,
     pub(super) state: TicketState,
+    pub(super) waitlisted: bool,
 }
 
 /// What is kept of one ticket, in 12 bytes: there may be two million.
@@ -40,7 +41,7 @@ pub(super) struct Slot {
     /// The tick by which it must be heard of, while it waits. While it is
     /// away: until when a sign of life that was told on is good.
     due: u32,
-    /// The number in the low 24 bits, then the state, then two flags.
+    /// The number in the low 24 bits, then the state, then three flags.
     packed: u32,
 }
 
@@ -50,6 +51,8 @@ const STATE: u32 = 24;
 const TOLD: u32 = 1 << 27;
 /// The writer was told: of the silence of who waits, of the return of who is away.
 const TOLD_WRITER: u32 = 1 << 28;
+/// It stays present without heartbeats.
+const WAITLISTED: u32 = 1 << 29;
 
 fn waits(state: TicketState) -> bool {
     matches!(state, TicketState::Lobby | TicketState::Waiting)
@@ -113,6 +116,7 @@ impl Slot {
         let (before, told_writer) = (self.state(), self.is(TOLD_WRITER));
         self.set_state(known.state);
         self.set_number(known.number);
+        self.set(WAITLISTED, known.waitlisted);
         if before == known.state || waits(before) && waits(known.state) {
             return false;
         }
@@ -172,6 +176,7 @@ impl Shard {
         let mut slot = Slot { index: known.index, due: grace, packed: 0 };
         slot.set_state(known.state);
         slot.set_number(known.number);
+        slot.set(WAITLISTED, known.waitlisted);
         self.slots.push(slot);
         false
     }
@@ -189,7 +194,7 @@ impl Shard {
             if silent.len() >= limit {
                 return;
             }
-            if slot.due <= tick && waits(slot.state()) {
+            if slot.due <= tick && waits(slot.state()) && !slot.is(WAITLISTED) {
                 slot.due = tick + TELL_AGAIN;
                 slot.set(TOLD_WRITER, true);
                 silent.push(slot.index);

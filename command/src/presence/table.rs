@@ -92,7 +92,8 @@ impl PresenceTable {
 
     /// Takes note of what the log says of a ticket.
     pub(super) fn know(&self, shards: &mut [MutexGuard<'_, Shard>; SHARDS], now: &TicketNow, tick: u32) {
-        let known = Known { index: now.index, number: now.number, state: now.state };
+        let known =
+            Known { index: now.index, number: now.number, state: now.state, waitlisted: now.waitlisted };
         let grace = tick + 1 + self.away_after_s.load(Ordering::Relaxed);
         let (fingerprint, shard) = self.place(&now.ticket);
         let is_back = shards[shard].know(fingerprint, known, grace);

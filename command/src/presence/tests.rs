@@ -51,7 +51,7 @@ impl Line {
     }
 
     fn is(&self, visitor: u32, number: u32, state: TicketState) {
-        let now = TicketNow { index: visitor, ticket: ticket(visitor), number, state };
+        let now = TicketNow { index: visitor, ticket: ticket(visitor), number, state, waitlisted: false };
         self.happened(What::Ticket(now));
     }
 

@@ -232,6 +232,11 @@ impl<T> Partition<T> {
                         return Timers::Done;
                     }
                 }
+                Some(Due::Random(command)) => {
+                    if !self.decide_timer(opening, command(rand::random()), now) {
+                        return Timers::Done;
+                    }
+                }
                 Some(Due::Hash(job)) => match self.hash(opening, job) {
                     Hashes::Made(command) => {
                         if !self.decide_timer(opening, *command, now) {
@@ -352,6 +357,10 @@ struct Tally {
 impl Tallies {
     /// Counts one refusal of an opening that exists.
     pub(super) fn add(&mut self, opening: &OpeningId, refusal: &Refusal, now: Timestamp) {
+        // The handler retries with the key, so no client is refused.
+        if *refusal == Refusal::KeyNeeded {
+            return;
+        }
         let tally = self.by_opening.entry(opening.clone()).or_insert_with(|| Tally {
             since: now,
             by_reason: Default::default(),

@@ -109,6 +109,7 @@ impl Writer {
                 ends_at: None,
                 prices: Default::default(),
                 region: None,
+                external_id: None,
                 venue: None,
             }],
             seed_commitment: commitment(&seed),

@@ -60,6 +60,7 @@ fn showing(name: &str) -> Showing {
         ends_at: None,
         prices: Default::default(),
         region: None,
+        external_id: None,
         venue: None,
     }
 }

@@ -73,6 +73,7 @@ pub(crate) fn schedule_at(keys: &DrawKeys, opens_at: Timestamp) -> Command {
             ends_at: None,
             prices: Default::default(),
             region: None,
+            external_id: None,
             venue: None,
         }],
         seed_commitment,

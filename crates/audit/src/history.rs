@@ -70,6 +70,10 @@ pub enum How {
     TimeUp,
     /// With a booking that left nothing to do.
     Booked,
+    /// Stays present without heartbeats.
+    Waitlisted,
+    /// By an operator.
+    Removed,
 }
 
 /// Something that happened to a place in line.
@@ -253,7 +257,17 @@ impl History {
             Event::BookingConfirmed(booked) if booked.visit_ended => {
                 self.step(when, &booked.ticket, How::Booked, TicketState::Done, None);
             }
-            setup_events!() => self.act(when, actor, event),
+            Event::VisitorWaitlisted(listed) => {
+                self.step(when, &listed.ticket, How::Waitlisted, TicketState::Waiting, None);
+            }
+            Event::TicketsRemoved(removed) => {
+                removed
+                    .visits
+                    .iter()
+                    .for_each(|visit| self.step(when, &visit.ticket, How::Removed, visit.state, None));
+                self.act(when, actor, event);
+            }
+            Event::SourceRuled(_) | setup_events!() => self.act(when, actor, event),
             sale_events!() | writer_events!() => {}
         }
     }

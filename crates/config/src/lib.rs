@@ -243,6 +243,8 @@ pub struct Limits {
     pub joins_per_opening_per_second: u32,
     #[garde(length(max = 1_000))]
     pub trusted_proxies: Vec<String>,
+    #[garde(length(max = 1_000))]
+    pub exempt_networks: Vec<String>,
 }
 
 fn distinct_issuers(issuers: &[usher_command::claims::IssuerConfig], (): &()) -> garde::Result {

@@ -44,7 +44,8 @@ impl Proxies {
         Ok(Self(networks.iter().map(network).collect::<Result<_, _>>()?))
     }
 
-    fn contain(&self, address: IpAddr) -> bool {
+    /// Whether `address` is in one of the networks.
+    pub fn contain(&self, address: IpAddr) -> bool {
         self.0.iter().any(|network| network.contains(&address))
     }
 

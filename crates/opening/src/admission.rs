@@ -105,8 +105,11 @@ impl Opening {
         Ok(Decision::Accepted(self.admission(now, Some(admission), admitted, self.next_admission_at).into()))
     }
 
+    /// An event has one deadline, so it lists either visitors on the waitlist or others.
     fn first_present(&self, count: u32) -> Vec<Admitted> {
-        let next = self.queue.next_present().take((count as usize).min(MAX_MEMBERS));
+        let mut next = self.queue.next_present().take((count as usize).min(MAX_MEMBERS)).peekable();
+        let waitlist = next.peek().is_some_and(|(first, _)| self.queue.is_waitlisted(first));
+        let next = next.take_while(|(ticket, _)| self.queue.is_waitlisted(ticket) == waitlist);
         next.map(|(ticket, number)| Admitted { ticket, number }).collect()
     }
 
@@ -118,13 +121,16 @@ impl Opening {
         next_admission_at: Timestamp,
     ) -> VisitorsAdmitted {
         let last = admitted.last().map_or(0, |last| last.number);
+        let waitlist = admitted.first().is_some_and(|first| self.queue.is_waitlisted(&first.ticket));
+        let longer_s = self.policy.waitlist_enter_within_s.filter(|_| waitlist).unwrap_or(0);
         VisitorsAdmitted {
             at: now,
             admission,
             admitted,
-            enter_by: now.plus_s(self.policy.enter_within_s),
+            enter_by: now.plus_s(self.policy.enter_within_s.max(longer_s)),
             serving_number: self.serving_number.max(last),
             next_admission_at,
+            waitlist,
         }
     }
 

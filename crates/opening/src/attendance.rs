@@ -2,14 +2,39 @@
 
 use std::collections::BTreeSet;
 
-use usher_events::event::{TicketState, VisitorJoined, VisitorsReturned, VisitorsWentAway};
-use usher_events::ids::{Hash, Ticket};
+use usher_events::event::{TicketState, VisitorJoined, VisitorWaitlisted, VisitorsReturned, VisitorsWentAway};
+use usher_events::ids::{Hash, Source, Ticket};
 use usher_events::policy::MAX_TICKETS_EVER;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
 use super::entries::Entry;
 use super::{Decision, MAX_MEMBERS, Opening, Refusal};
+
+/// What is known about a join besides its ticket.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Joiner {
+    /// The groups in its claim; none without a claim.
+    pub groups: Option<Vec<String>>,
+    /// None until the opening's key was looked up. An opening that needs them refuses with `KeyNeeded`.
+    pub pseudonyms: Option<Pseudonyms>,
+}
+
+/// What the opening's key makes of a join. Both are missing if the key is unavailable.
+#[derive(Debug, Clone, Copy, Default, PartialEq)]
+pub struct Pseudonyms {
+    /// The person in its claim.
+    pub subject: Option<Hash>,
+    /// Its address, unless that is in an exempt network.
+    pub source: Option<Source>,
+}
+
+impl Joiner {
+    /// A person with a claim that names no group.
+    pub fn person(subject: Hash) -> Self {
+        Self { groups: Some(Vec::new()), pseudonyms: Some(Pseudonyms { subject: Some(subject), source: None }) }
+    }
+}
 
 impl Opening {
     pub(super) fn entry_of(&self, ticket: &Ticket) -> Result<Entry, Refusal> {
@@ -30,7 +55,7 @@ impl Opening {
         &self,
         now: Timestamp,
         ticket: Ticket,
-        subject: Option<Hash>,
+        joiner: &Joiner,
     ) -> Result<Decision, Refusal> {
         if ticket == Ticket::HOUSE {
             return Err(Refusal::invalid("ticket", "this ticket is reserved"));
@@ -44,7 +69,7 @@ impl Opening {
         if self.queue.len() >= MAX_TICKETS_EVER as usize {
             return Err(Refusal::Full { max_tickets: MAX_TICKETS_EVER });
         }
-        let subject = self.joins_as(subject)?;
+        let Pseudonyms { subject, source } = self.recorded(joiner)?;
         if let Some(subject) = subject
             && let Some(moved) = self.taken_over(now, subject, ticket)?
         {
@@ -57,10 +82,30 @@ impl Opening {
             }
             state => return Err(Refusal::WrongState { state }),
         };
+        self.check_group(joiner)?;
+        if let (None, Some(source)) = (subject, &source) {
+            self.check_source(source)?;
+        }
         if self.queue.there() >= self.policy.max_tickets as usize {
             return Err(Refusal::Full { max_tickets: self.policy.max_tickets });
         }
-        Ok(Decision::Accepted(VisitorJoined { at: now, ticket, number, subject }.into()))
+        Ok(Decision::Accepted(VisitorJoined { at: now, ticket, number, subject, source }.into()))
+    }
+
+    /// Keeps a waiting visitor present without heartbeats. Allowed only while no seat is left for them, because
+    /// the longer time to enter would otherwise stall the sale.
+    pub(super) fn join_waitlist(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
+        let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
+        let refused = |reason| Err(Refusal::NoWaitlist { reason });
+        match self.queue.entry(at).state {
+            state if state.is_final() => Err(Refusal::Gone { state }),
+            _ if self.state == OpeningState::Closed => Err(Refusal::WrongState { state: self.state }),
+            _ if self.queue.waitlist.contains(at) => Ok(Decision::Repeated),
+            _ if self.policy.waitlist_enter_within_s.is_none() => refused("off"),
+            TicketState::Waiting if self.seats_for(1, now) > 0 => refused("seats-left"),
+            TicketState::Waiting => Ok(Decision::Accepted(VisitorWaitlisted { at: now, ticket }.into())),
+            _ => refused("not-waiting"),
+        }
     }
 
     /// Those of `indexes` who wait and are present are away now.
@@ -79,7 +124,7 @@ impl Opening {
     fn those_of(&self, indexes: &[u32], are: impl Fn(TicketState) -> bool) -> Result<Vec<Ticket>, Refusal> {
         // Each is named once, whoever noticed it twice.
         let indexes: BTreeSet<u32> = indexes.iter().copied().collect();
-        let is = |index: &u32| self.queue.state_at(*index).is_some_and(&are);
+        let is = |index: &u32| self.queue.state_at(*index).is_some_and(&are) && !self.queue.waitlist.contains(*index);
         let those = indexes.into_iter().filter(is).take(MAX_MEMBERS);
         let tickets: Vec<Ticket> = those.map(|index| self.queue.ticket_at(index)).collect();
         // Presence ends with the opening.

@@ -5,18 +5,22 @@ use usher_events::ids::{Actor, BookingId, RefundId, SeatId};
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
+use super::schedule::check_text;
 use super::{ApplyError, Decision, Opening, Refusal};
 
 impl Opening {
     /// Gives a booking's seats back, or the one that is named. Visitors may where the
-    /// policy lets them, until some time before the showing, and not after check-in.
+    /// policy lets them, until some time before the showing, and not after check-in. With a reason to
+    /// `block` them, the seats do not go on sale.
     pub(super) fn cancel(
         &self,
         now: Timestamp,
         actor: &Actor,
         booking: BookingId,
         seat: Option<&SeatId>,
+        block: Option<&String>,
     ) -> Result<Decision, Refusal> {
+        block.map_or(Ok(()), |reason| check_text("block", reason))?;
         let found = self.known_booking(actor, booking)?;
         let showing = self.showings[found.showing as usize].showing.showing.clone();
         let hall = self.hall_of(found.showing as usize);
@@ -52,6 +56,7 @@ impl Opening {
                 remaining,
                 fares: found.fares.clone(),
                 unpaid,
+                blocked: block.cloned(),
             }
             .into(),
         ))
@@ -61,7 +66,8 @@ impl Opening {
 
     pub(super) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
         let (showing, freed) = self.find_seats(&event.showing, &event.freed)?;
-        self.set_seats(showing, &freed, SeatState::Free);
+        self.set_seats(showing, &freed, if event.blocked.is_some() { SeatState::Blocked } else { SeatState::Free });
+        self.seats_cancelled(showing, &freed);
         let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
         booking.seats.retain(|seat| !freed.contains(seat));
         booking.fares = event.fares.only(&event.remaining);

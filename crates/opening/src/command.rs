@@ -6,16 +6,17 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::Serialize;
-use usher_events::event::{Beacon, BeaconValue, SeatRefusals};
+use usher_events::event::{Beacon, BeaconValue, SeatRefusals, SourceRule};
 use usher_events::ids::{
     Actor, AdmissionId, BookingId, CheckInId, CommandId, ExtensionId, Hash, HoldId, OpeningId, PaymentId,
-    PaymentReference, PlanName, RefundId, SeatId, ShowingId, Ticket,
+    PaymentReference, PlanName, RefundId, SeatId, ShowingId, Source, Ticket,
 };
 use usher_events::plan::{Money, Plan, Showing, Titles};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
 pub use self::ids::schedule_id;
+use super::attendance::Joiner;
 use super::check_ins::Arrival;
 use super::choosing::Best;
 use super::entries::Numbering;
@@ -144,6 +145,22 @@ pub enum Command {
     Join { ticket: Ticket },
     /// Get in line as this person, or take over the place that they have.
     JoinAs { ticket: Ticket, subject: Hash },
+    /// Get in line, with all that is known about the join. The digest is public, so it covers only the ticket.
+    JoinWith {
+        ticket: Ticket,
+        #[serde(skip)]
+        joiner: Joiner,
+    },
+    /// Stay in line without heartbeats.
+    JoinWaitlist { ticket: Ticket },
+    /// Remove a queue ticket.
+    Remove { ticket: Ticket, reason: String },
+    /// Remove a source's queue tickets without a claim, and with `signed_in` the others too.
+    RemoveSource { source: Source, signed_in: bool, reason: String },
+    /// Exempt or block a source, or undo that.
+    RuleSource { source: Source, rule: SourceRule },
+    /// Ask for the largest sources; changes nothing.
+    AskSources,
     /// Give the place up.
     Leave { ticket: Ticket },
     /// Enter the seat window.
@@ -230,6 +247,8 @@ pub enum Command {
         #[serde(skip_serializing_if = "Option::is_none")]
         seat: Option<SeatId>,
     },
+    /// The same, and keep the seats off sale.
+    CancelAndBlock { booking: BookingId, seat: Option<SeatId>, reason: String },
     /// Give a booking other seats, and block those that it leaves if there is a reason.
     Move { booking: BookingId, seats: Vec<SeatId>, block: Option<String> },
     /// Let a booking's guests in.
@@ -259,6 +278,10 @@ pub enum Command {
     ExtendForPayment { hold: HoldId },
     /// Timer: a booking's showing was called off.
     CallOff { booking: BookingId },
+    /// Timer: seats came back that must not go on sale at once.
+    WithholdSeats { random: u32 },
+    /// Timer: the policy's next phase starts.
+    StartPhase,
     /// Timer: seats are sold from now on.
     OpenSeats,
     /// Timer: these did not say that they are there; tickets by their index

@@ -68,6 +68,8 @@ pub(super) struct Visitor {
     /// Those that wait for a slow payment.
     pub(super) slow_holds: Vec<HoldId>,
     pub(super) booked_seats: u32,
+    /// Whether the venue cancelled a showing of theirs since they last booked.
+    pub(super) lost_showing: bool,
 }
 
 impl Opening {
@@ -115,13 +117,13 @@ impl Opening {
         self.queue.get(ticket).map_or(expires_at, |entry| entry.deadline.max(expires_at))
     }
 
-    /// Seats are chosen by visitors inside, and by the house, until the close.
+    /// Visitors choose seats while inside and until the close. The box office sells after the close, too.
     fn may_choose(&self, ticket: &Ticket) -> Result<(), Refusal> {
-        if self.state == OpeningState::Closed {
-            return Err(Refusal::WrongState { state: self.state });
-        }
         if *ticket == Ticket::HOUSE {
             return Ok(());
+        }
+        if self.state == OpeningState::Closed {
+            return Err(Refusal::WrongState { state: self.state });
         }
         match self.entry_of(ticket)?.state {
             TicketState::Inside => {}

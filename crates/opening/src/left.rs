@@ -28,9 +28,13 @@ impl Opening {
         u32::try_from(left.saturating_sub(choosing)).unwrap_or(most)
     }
 
+    pub(super) fn is_on_sale(&self, shown: &ShowingSeats, now: Timestamp) -> bool {
+        !shown.showing.cancelled && now < self.policy.sold_until(shown.showing.starts_at)
+    }
+
     /// How many seats of a showing whoever comes may have.
-    fn left_in(&self, shown: &ShowingSeats, now: Timestamp) -> usize {
-        if shown.showing.cancelled || now >= self.policy.sold_until(shown.showing.starts_at) {
+    pub(super) fn left_in(&self, shown: &ShowingSeats, now: Timestamp) -> usize {
+        if !self.is_on_sale(shown, now) {
             return 0;
         }
         let rules = PlaceRules::in_force(&self.policy, &shown.showing, now);

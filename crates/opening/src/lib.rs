@@ -27,19 +27,23 @@ mod holds;
 mod left;
 mod moving;
 mod payments;
+mod phases;
 mod places;
 pub mod presence;
 mod queue;
 pub mod quicknet;
 mod refunds;
 mod refusal;
+mod removal;
 mod reseating;
 mod resource;
+mod returns;
 mod schedule;
 mod seats;
 mod settlement;
 mod showings;
 mod slow_payments;
+mod sources;
 mod subjects;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -69,6 +73,7 @@ use usher_events::time::Timestamp;
 pub use crate::deprecated::Misfit;
 pub use alternative::Alternative;
 pub use apply_error::ApplyError;
+pub use attendance::{Joiner, Pseudonyms};
 pub use check_ins::{Arrival, CheckIn};
 pub use choosing::{Best, PlaceRule, Relax};
 pub use command::{Command, Drawn, Request, Schedule, schedule_id};
@@ -79,10 +84,12 @@ pub use refusal::{KeptSeat, Refusal, SeatConflict, SeatProblem};
 pub use resource::Resource;
 pub use seats::{Hall, NamedSeats};
 pub use showings::ShowingPatch;
+pub use sources::{ReportedSource, SourceFigures};
 pub use timers::Due;
 
 use holds::{Choice, Hold, Visitor};
 use refunds::Refund;
+use returns::Returns;
 use seats::ShowingSeats;
 use settlement::{Booking, Paid, Settlement};
 use subjects::Subjects;
@@ -90,7 +97,7 @@ use visits::Visit;
 
 /// Goes up when the same events come to something else, or an opening is written
 /// otherwise: what another version kept of one is not used.
-pub const VERSION: u32 = 6;
+pub const VERSION: u32 = 7;
 
 /// The most members that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -165,6 +172,7 @@ pub struct Opening {
     /// Seats that are not sold yet, of each showing, by when they are.
     #[serde(with = "as_pairs")]
     opening_seats: BTreeMap<(Timestamp, u32), Vec<u32>>,
+    returns: Returns,
     queue: Queue,
     subjects: Subjects,
     /// Of who has more than one ticket: which was the first, for each later
@@ -266,12 +274,17 @@ impl Opening {
             Command::Drain => self.drain(now),
             Command::Close => self.close(now),
             Command::BringBeacon { beacon, drawn } => self.bring_beacon(now, beacon, drawn.as_ref()),
-            Command::Join { ticket } => self.join(now, *ticket, None),
-            Command::JoinAs { ticket, subject } => self.join(now, *ticket, Some(*subject)),
+            Command::Join { ticket } => self.join(now, *ticket, &Joiner::default()),
+            Command::JoinAs { ticket, subject } => self.join(now, *ticket, &Joiner::person(*subject)),
+            Command::JoinWith { ticket, joiner } => self.join(now, *ticket, joiner),
+            Command::JoinWaitlist { ticket } => self.join_waitlist(now, *ticket),
+            Command::Remove { ticket, reason } => self.remove(now, *ticket, reason),
+            Command::RemoveSource { source, signed_in, reason } => self.remove_source(now, *source, *signed_in, reason),
+            Command::RuleSource { source, rule } => self.rule_source(now, *source, *rule),
             Command::Leave { ticket } => self.leave(now, *ticket),
             Command::Enter { ticket } => self.enter(now, *ticket),
             Command::LeaveWindow { ticket } => self.leave_window(now, *ticket),
-            Command::AskWhenOver | Command::AskSubjects => Ok(Decision::Already),
+            Command::AskWhenOver | Command::AskSubjects | Command::AskSources => Ok(Decision::Already),
             Command::AskTicket { ticket } => self.ask_ticket(ticket),
             Command::AskReceipt { ticket } => self.entry_of(ticket).map(|_| Decision::Already),
             Command::AskBooking { booking } => {
@@ -304,7 +317,10 @@ impl Opening {
                 let payment = Paid { reference: payment_reference, seats: seats.as_deref(), amounts: paid };
                 self.confirm(now, &request.actor, *booking, *hold, &payment)
             }
-            Command::Cancel { booking, seat } => self.cancel(now, &request.actor, *booking, seat.as_ref()),
+            Command::Cancel { booking, seat } => self.cancel(now, &request.actor, *booking, seat.as_ref(), None),
+            Command::CancelAndBlock { booking, seat, reason } => {
+                self.cancel(now, &request.actor, *booking, seat.as_ref(), Some(reason))
+            }
             Command::Move { booking, seats, block } => {
                 self.move_booking(now, *booking, seats, block.as_ref())
             }
@@ -363,7 +379,7 @@ impl Opening {
                 self.closed_at = event.at;
             }
             Event::VisitorJoined(event) => {
-                self.queue.joined(event.ticket, event.number);
+                self.queue.joined(event);
                 if let Some(subject) = &event.subject {
                     self.belongs_to(&event.ticket, subject);
                 }
@@ -385,7 +401,10 @@ impl Opening {
                     self.visit_ended(visit.ticket, visit.state, &visit.released)?;
                 }
             }
-            Event::SeatsBlocked(event) => self.seats_blocked(&event.showing, &event.seats, true)?,
+            Event::VisitorWaitlisted(event) => self.queue.waitlisted(&event.ticket)?,
+            Event::TicketsRemoved(event) => self.tickets_removed(event)?,
+            Event::SourceRuled(event) => self.queue.sources.ruled(event),
+            Event::SeatsBlocked(event) => self.blocked(event)?,
             Event::SeatsUnblocked(event) => self.seats_blocked(&event.showing, &event.seats, false)?,
             Event::SeatsHeld(event) => self.seats_held(event)?,
             Event::HoldSwapped(event) => self.hold_swapped(event)?,
@@ -411,6 +430,7 @@ impl Opening {
             | Event::KeysChanged(_)
             | Event::WriterAlive(_) => {}
         }
+        self.review_returns(fact.event.at());
         Ok(())
     }
 }

@@ -25,6 +25,8 @@ pub struct TicketNow {
     pub number: u32,
     /// Where it stands.
     pub state: TicketState,
+    /// Whether it stays present without heartbeats.
+    pub waitlisted: bool,
 }
 
 /// An opening's rules and state, as far as they say who is watched.

@@ -5,7 +5,7 @@ use std::hash::BuildHasher;
 
 use hashbrown::{DefaultHashBuilder, HashMap, HashTable};
 use serde::{Deserialize, Serialize};
-use usher_events::event::{TicketMoved, TicketState};
+use usher_events::event::{TicketMoved, TicketState, VisitorJoined};
 use usher_events::ids::Ticket;
 use usher_events::ranks::Ranks;
 use usher_events::time::Timestamp;
@@ -13,6 +13,7 @@ use usher_events::time::Timestamp;
 use super::ApplyError;
 use super::entries::{ByNumber, Entries, Entry, Numbering};
 use super::presence::TicketNow;
+use super::sources::Sources;
 use super::tickets::{Cohort, IndexSet, Tickets};
 
 /// All tickets of one opening.
@@ -38,6 +39,11 @@ pub struct Queue {
     cohort: IndexSet,
     /// The greatest number given, those of the cohort included.
     last_number: u32,
+    pub(super) sources: Sources,
+    /// Waiting tickets that need no heartbeats.
+    pub(super) waitlist: IndexSet,
+    /// Tickets that an operator removed.
+    pub(super) removed: IndexSet,
 }
 
 /// Finds entries by ticket. Keyed anew in each process: tickets are chosen
@@ -76,12 +82,15 @@ struct Snapshot {
     lobby_closed: bool,
     cohort: IndexSet,
     last_number: u32,
+    sources: Sources,
+    waitlist: IndexSet,
+    removed: IndexSet,
 }
 
 impl From<Snapshot> for Queue {
     fn from(snapshot: Snapshot) -> Self {
         let Snapshot { tickets, entries, by_number, present, counts, entering, leaving, .. } = snapshot;
-        let Snapshot { moved, lobby_closed, cohort, last_number, .. } = snapshot;
+        let Snapshot { moved, lobby_closed, cohort, last_number, sources, waitlist, removed, .. } = snapshot;
         let mut index = Index::default();
         for (at, ticket) in (0..).zip(tickets.iter()) {
             index.insert(ticket, at);
@@ -99,6 +108,9 @@ impl From<Snapshot> for Queue {
             lobby_closed,
             cohort,
             last_number,
+            sources,
+            waitlist,
+            removed,
         }
     }
 }
@@ -171,7 +183,7 @@ impl Queue {
 
     fn now(&self, index: u32, ticket: &Ticket) -> TicketNow {
         let Entry { number, state, .. } = self.entry(index);
-        TicketNow { index, ticket: *ticket, number, state }
+        TicketNow { index, ticket: *ticket, number, state, waitlisted: self.waitlist.contains(index) }
     }
 
     /// All tickets as they are now.
@@ -232,11 +244,30 @@ impl Queue {
         self.index.find(&self.tickets, ticket)
     }
 
+    pub(super) fn is_waitlisted(&self, ticket: &Ticket) -> bool {
+        self.waitlist.len() > 0 && self.find(ticket).is_some_and(|at| self.waitlist.contains(at))
+    }
+
     // --- fold -------------------------------------------------------------
 
-    pub(super) fn joined(&mut self, ticket: Ticket, number: Option<u32>) {
-        let state = if number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
-        self.add(ticket, number.unwrap_or(0), state);
+    pub(super) fn joined(&mut self, event: &VisitorJoined) {
+        let state = if event.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
+        let at = self.add(event.ticket, event.number.unwrap_or(0), state);
+        if let Some(source) = event.source {
+            self.sources.joined(at, source, event.subject.is_some());
+        }
+    }
+
+    pub(super) fn waitlisted(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
+        self.waitlist.insert(self.known(ticket)?);
+        Ok(())
+    }
+
+    pub(super) fn mark_removed(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
+        let at = self.known(ticket)?;
+        self.removed.insert(at);
+        self.sources.removed(at);
+        Ok(())
     }
 
     fn add(&mut self, ticket: Ticket, number: u32, state: TicketState) -> u32 {
@@ -275,6 +306,10 @@ impl Queue {
         if !self.lobby_closed && state.is_final() {
             self.cohort.remove(at);
         }
+        if state.is_final() && !old.is_final() {
+            self.sources.ended(at);
+        }
+        self.waitlist.remove(at);
         match old {
             TicketState::Waiting => drop(self.present.remove(number)),
             TicketState::Admitted => drop(self.entering.remove(&(deadline, at))),
@@ -319,6 +354,7 @@ impl Queue {
             Some(to) => to,
             None => self.add(event.to, 0, TicketState::Lobby),
         };
+        self.sources.moved(from, to);
         self.set_state(from, TicketState::Left);
         let Entry { number, misses, deadline, .. } = self.entry(from);
         if number == 0 {

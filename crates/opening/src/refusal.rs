@@ -96,6 +96,18 @@ pub enum Refusal {
     NoBeacon,
     #[error("this opening requires an entry claim")]
     ClaimNeeded,
+    #[error("the join needs the opening's subject key")]
+    KeyNeeded,
+    #[error("the entry claim names none of the groups that may join now")]
+    NotInGroup { retry_at: Option<Timestamp> },
+    #[error("this network address has reached its limit of queue tickets; join with an entry claim, or later")]
+    SourceLimit { max_tickets: u32, retry_at: Option<Timestamp> },
+    #[error("the operator has blocked this network address; join with an entry claim")]
+    SourceBlocked,
+    #[error("no queue ticket came from this source")]
+    UnknownSource,
+    #[error("only a waiting visitor can join the waitlist, if the policy has one and no seat is left")]
+    NoWaitlist { reason: &'static str },
     #[error("the person is in the seat window with another ticket")]
     InsideElsewhere,
     #[error("the person had their turn in this opening")]
@@ -177,6 +189,12 @@ impl Refusal {
             Self::LobbyClosed => "lobby-closed",
             Self::NoBeacon => "no-beacon",
             Self::ClaimNeeded => "claim-needed",
+            Self::KeyNeeded => "key-needed",
+            Self::NotInGroup { .. } => "not-in-group",
+            Self::SourceLimit { .. } => "source-limit",
+            Self::SourceBlocked => "source-blocked",
+            Self::UnknownSource => "unknown-source",
+            Self::NoWaitlist { .. } => "no-waitlist",
             Self::InsideElsewhere => "inside-elsewhere",
             Self::AlreadyServed { .. } => "already-served",
             Self::TooManyTickets { .. } => "too-many-tickets",

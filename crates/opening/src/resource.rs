@@ -14,6 +14,7 @@ use usher_events::time::{Timestamp, rfc3339};
 
 use super::CheckIn;
 use super::seats::NamedSeats;
+use super::sources::{ReportedSource, SourceFigures};
 
 /// What a showing says of itself.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -34,6 +35,8 @@ pub struct ShownAs {
     pub venue: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub external_id: Option<String>,
     #[serde(skip_serializing_if = "Prices::is_empty")]
     pub prices: Prices,
 }
@@ -50,10 +53,11 @@ impl From<&Showing> for ShownAs {
             ends_at,
             venue,
             region,
+            external_id,
             prices,
             ..
         } = showing.clone();
-        Self { showing, title, titles, starts_at, time_zone, cancelled, ends_at, venue, region, prices }
+        Self { showing, title, titles, starts_at, time_zone, cancelled, ends_at, venue, region, external_id, prices }
     }
 }
 
@@ -190,6 +194,12 @@ pub enum Resource {
     /// How many people have joined with a claim.
     Subjects {
         count: usize,
+    },
+    Source(SourceFigures),
+    /// The largest sources, and how many live tickets there are in all.
+    Sources {
+        tickets: usize,
+        sources: Vec<ReportedSource>,
     },
     /// There is nothing to show; never after an accepted command.
     Nothing {},

@@ -20,6 +20,7 @@ use self::checks::{
 };
 pub(super) use self::checks::{check_showing, check_showings, check_text, check_time};
 use super::fares::check_prices;
+use super::phases::check_phases;
 use super::seats::Hall;
 use super::{ApplyError, Decision, DrawFacts, Opening, Refusal, Request, Resource, Schedule};
 
@@ -36,6 +37,7 @@ impl Opening {
         check_poster(asked.poster.as_ref())?;
         check_times(now, asked.opens_at, asked.drains_at, asked.closes_at)?;
         check_policy(&asked.policy)?;
+        check_phases(&asked.policy, now)?;
         if let Some(beacon) = &asked.beacon {
             check_beacon(beacon, asked.opens_at, asked.closes_at)?;
         }
@@ -179,6 +181,9 @@ impl Opening {
         }
         let policy: Policy = serde_json::from_value(merged).map_err(unreadable)?;
         check_policy(&policy)?;
+        if !self.policy.phases.ends_with(&policy.phases) {
+            check_phases(&policy, now)?;
+        }
         if policy == self.policy {
             return Ok(Decision::Already);
         }

@@ -10,7 +10,6 @@ use usher_events::event::SeatsUnblocked;
 use usher_events::ids::{Hash, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Names, OpensAt, Plan, SeatLabel, Showing};
 use usher_events::prices::{Fares, Prices};
-use usher_events::states::OpeningState;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
@@ -180,13 +179,12 @@ impl Opening {
 
     /// When the next seats are sold that are not yet.
     pub(super) fn seats_due(&self) -> Option<Timestamp> {
-        let open = self.state != OpeningState::Closed;
-        self.opening_seats.keys().next().filter(|_| open).map(|(time, _)| *time)
+        self.next_seats().map(|((time, _), _)| *time)
     }
 
     /// The seats of one showing whose time has come.
     pub(super) fn open_seats(&self, now: Timestamp) -> Result<Decision, Refusal> {
-        let due = self.opening_seats.iter().next().filter(|((time, _), _)| *time <= now);
+        let due = self.next_seats().filter(|((time, _), _)| *time <= now);
         let ((_, showing), seats) = due.ok_or(Refusal::NotDue)?;
         let shown = self.showings.get(*showing as usize).ok_or(Refusal::NotDue)?;
         let hall = self.hall_of(*showing as usize).ok_or(Refusal::NotDue)?;

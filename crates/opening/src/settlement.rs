@@ -350,6 +350,7 @@ impl Opening {
         self.set_seats(showing, &seats, SeatState::Booked);
         let visitor = self.visitors.entry(self.first_ticket(&event.ticket)).or_default();
         visitor.booked_seats += u32::try_from(seats.len()).unwrap_or(0);
+        visitor.lost_showing = false;
         let booking = Booking {
             ticket: event.ticket,
             hold: event.hold,

@@ -1,6 +1,7 @@
 //! Showings after they were announced: corrected, postponed or called off, and which of
 //! their seats are on sale.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use serde::Serialize;
@@ -42,6 +43,9 @@ pub struct ShowingPatch {
     /// The venue's region; `Some(None)` removes it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<Option<String>>,
+    /// Its id in the operator's own system; `Some(None)` removes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub external_id: Option<Option<String>>,
     /// Replaces the prices that override the plan's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub prices: Option<Prices>,
@@ -74,6 +78,7 @@ impl Opening {
             time_zone: patch.time_zone.unwrap_or(was.time_zone),
             venue: patch.venue.unwrap_or(was.venue),
             region: patch.region.unwrap_or(was.region),
+            external_id: patch.external_id.unwrap_or(was.external_id),
             cancelled: patch.cancelled.unwrap_or(was.cancelled),
             prices: patch.prices.unwrap_or(was.prices),
             ..was
@@ -94,7 +99,7 @@ impl Opening {
         Ok(Decision::Accepted(ShowingChanged { at: now, showing: after }.into()))
     }
 
-    /// Takes free seats off sale: all of them or none.
+    /// Takes free seats off sale: all of them or none. Those that would go on sale later no longer do.
     pub(super) fn block_seats(
         &self,
         now: Timestamp,
@@ -118,12 +123,17 @@ impl Opening {
             let (showing, alternative) = (showing.clone(), Alternative::from(None));
             return Err(Refusal::SeatsTaken { showing, conflicts, alternative });
         }
+        let (at, indexes) = self.known_seats(showing, seats)?;
+        let later = self.opening_seats.iter().filter(|((_, of), _)| *of as usize == at);
+        let later: HashSet<u32> = later.flat_map(|(_, seats)| seats).copied().collect();
+        let kept = seats.iter().zip(indexes).filter(|(_, index)| later.contains(index));
+        let kept: Vec<SeatId> = kept.map(|(seat, _)| seat.clone()).collect();
         let seats = those(&states, SeatState::Free);
-        if seats.is_empty() {
+        if seats.is_empty() && kept.is_empty() {
             return Ok(Decision::Already);
         }
         let (showing, reason) = (showing.clone(), reason.to_owned());
-        Ok(Decision::Accepted(SeatsBlocked { at: now, showing, seats, reason }.into()))
+        Ok(Decision::Accepted(SeatsBlocked { at: now, showing, seats, reason, until: None, kept }.into()))
     }
 
     /// Puts seats on sale that are not, or not yet, or only for the house.
@@ -184,7 +194,7 @@ impl Opening {
         if self.next_called_off() != Some(booking) {
             return Err(Refusal::NotDue);
         }
-        self.cancel(now, &Actor::Timer("call-off"), booking, None)
+        self.cancel(now, &Actor::Timer("call-off"), booking, None, None)
     }
 
     // --- fold -------------------------------------------------------------
@@ -206,6 +216,7 @@ impl Opening {
             return Ok(());
         }
         let is_here = |showing: u32| showing as usize == at;
+        let mut affected = Vec::new();
         let live = self.ending_holds.iter();
         let live = live.filter(|(_, hold)| self.holds.get(hold).is_some_and(|hold| is_here(hold.showing)));
         for (deadline, id) in live.copied().collect::<Vec<(Timestamp, HoldId)>>() {
@@ -213,11 +224,18 @@ impl Opening {
             self.ending_holds.insert((event.at, id));
             if let Some(hold) = self.holds.get_mut(&id) {
                 hold.expires_at = event.at;
+                affected.push(hold.ticket);
             }
         }
         let booked = self.bookings.iter();
         let booked = booked.filter(|(_, booking)| is_here(booking.showing) && !booking.seats.is_empty());
-        self.called_off.extend(booked.map(|(id, _)| *id));
+        for (id, booking) in booked {
+            self.called_off.insert(*id);
+            affected.push(booking.ticket);
+        }
+        for ticket in affected {
+            self.visitors.entry(self.first_ticket(&ticket)).or_default().lost_showing = true;
+        }
         Ok(())
     }
 }

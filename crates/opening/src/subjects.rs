@@ -7,7 +7,7 @@ use usher_events::ids::{Hash, Ticket};
 use usher_events::policy::Join;
 use usher_events::time::Timestamp;
 
-use super::{Opening, Refusal};
+use super::{Joiner, Opening, Pseudonyms, Refusal};
 
 /// The most tickets of one subject in one opening: taking the place over and
 /// joining anew after leaving each make one, and none is ever forgotten.
@@ -90,13 +90,40 @@ impl Subjects {
 // --- decide ---------------------------------------------------------------
 
 impl Opening {
-    /// Whose ticket a new one will be; none where anyone may join.
-    pub(super) fn joins_as(&self, subject: Option<Hash>) -> Result<Option<Hash>, Refusal> {
-        match (self.policy.join, subject) {
-            (Join::Anyone, _) => Ok(None),
-            (Join::Claim, None) => Err(Refusal::ClaimNeeded),
-            (Join::Claim, subject) => Ok(subject),
+    /// The pseudonyms of a join that enter the log: only those that a rule needs.
+    pub(super) fn recorded(&self, joiner: &Joiner) -> Result<Pseudonyms, Refusal> {
+        let policy = &self.policy;
+        let wants_source = policy.max_per_source.is_some();
+        // Once some people are known, their limit holds whether or not claims are still required.
+        let knows_people = policy.uses_claims() || policy.rejoin || wants_source || self.subjects.count() > 0;
+        let wants_subject = knows_people && joiner.groups.is_some();
+        let is_claim_needed = policy.join == Join::Claim;
+        if is_claim_needed && !wants_subject {
+            return Err(Refusal::ClaimNeeded);
         }
+        let Some(Pseudonyms { subject, source }) = joiner.pseudonyms else {
+            return if wants_subject || wants_source { Err(Refusal::KeyNeeded) } else { Ok(Pseudonyms::default()) };
+        };
+        if is_claim_needed && subject.is_none() {
+            return Err(Refusal::ClaimNeeded);
+        }
+        Ok(Pseudonyms { subject: subject.filter(|_| wants_subject), source: source.filter(|_| wants_source) })
+    }
+
+    pub(super) fn check_group(&self, joiner: &Joiner) -> Result<(), Refusal> {
+        let required = &self.policy.groups;
+        if required.is_empty() || joiner.groups.iter().flatten().any(|group| required.contains(group)) {
+            return Ok(());
+        }
+        Err(Refusal::NotInGroup { retry_at: self.next_phase_at() })
+    }
+
+    /// Whether the person whose newest ticket has ended may join again although they had their turn.
+    fn may_rejoin(&self, at: u32) -> bool {
+        let ticket = self.queue.ticket_at(at);
+        let lost_showing = self.visitors.get(&self.first_ticket(&ticket)).is_some_and(|person| person.lost_showing);
+        let has_room = self.policy.rejoin && self.booked_seats(&ticket) < self.policy.max_seats;
+        (lost_showing || has_room) && !self.queue.removed.contains(at)
     }
 
     /// The first ticket of the person with `ticket`: what they have is counted
@@ -114,8 +141,8 @@ impl Opening {
     /// place to take over, so that `to` joins behind all others.
     ///
     /// Whoever left may join again: the end of the line is no advantage, and
-    /// their seats count together. Who booked, had their turn, or missed it once too often, may not, or one person
-    /// could go through the seat window again and again while others wait.
+    /// their seats count together. Who booked, had their turn, or missed it once too often, may only if the
+    /// policy allows it or the venue cancelled their showing.
     /// And a visit does not move: it may hold seats.
     pub(super) fn taken_over(
         &self,
@@ -126,12 +153,14 @@ impl Opening {
         let Some(place) = self.subjects.get(&subject) else { return Ok(None) };
         let entry = self.queue.entry(place.at);
         let number = (entry.number > 0).then_some(entry.number);
+        let may_rejoin = entry.state.is_final() && self.may_rejoin(place.at);
         let state = match entry.state {
             TicketState::Inside => return Err(Refusal::InsideElsewhere),
-            state @ (TicketState::Done | TicketState::Spent) => return Err(Refusal::AlreadyServed { state }),
+            state @ (TicketState::Done | TicketState::Spent) if !may_rejoin => return Err(Refusal::AlreadyServed { state }),
             _ if place.tickets >= MAX_TICKETS => {
                 return Err(Refusal::TooManyTickets { max_tickets: MAX_TICKETS.into() });
             }
+            _ if may_rejoin => return Ok(None),
             // Their payment came after they had left.
             TicketState::Left if self.booked_seats(&self.queue.ticket_at(place.at)) > 0 => {
                 return Err(Refusal::AlreadyServed { state: TicketState::Done });

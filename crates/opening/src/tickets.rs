@@ -80,6 +80,10 @@ impl IndexSet {
         self.len
     }
 
+    pub(super) fn contains(&self, place: u32) -> bool {
+        self.words.get(place as usize / 64).is_some_and(|word| word >> (place % 64) & 1 == 1)
+    }
+
     pub(super) fn insert(&mut self, place: u32) {
         let (word, bit) = (place as usize / 64, 1 << (place % 64));
         if self.words.len() <= word {

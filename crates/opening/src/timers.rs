@@ -15,6 +15,8 @@ use super::{Command, Decision, HashJob, Opening, Refusal, Resource};
 /// A timer, by what it does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Timer {
+    WithholdSeats,
+    StartPhase,
     CloseLobby,
     HoldDraw,
     Open,
@@ -35,6 +37,8 @@ pub enum Due {
     Decide(Command),
     /// The command that these hashes lead to.
     Hash(HashJob),
+    /// The command that an unpredictable number leads to.
+    Random(fn(u32) -> Command),
 }
 
 impl Opening {
@@ -47,6 +51,8 @@ impl Opening {
     pub fn due(&self, now: Timestamp) -> Option<Due> {
         let (timer, _) = self.timers(now).find(|(_, at)| at.is_some_and(|at| at <= now))?;
         Some(match timer {
+            Timer::WithholdSeats => Due::Random(|random| Command::WithholdSeats { random }),
+            Timer::StartPhase => Due::Decide(Command::StartPhase),
             Timer::CloseLobby => Due::Hash(self.lobby_job()),
             Timer::HoldDraw => Due::Hash(self.draw_job(None)?),
             Timer::Open => Due::Decide(Command::Open),
@@ -69,6 +75,7 @@ impl Opening {
     pub fn due_at(&self, command: &Command, now: Timestamp) -> Option<Timestamp> {
         let sends = |timer: Timer| match command {
             Command::CloseLobby { .. } => timer == Timer::CloseLobby,
+            Command::StartPhase => timer == Timer::StartPhase,
             Command::HoldDraw(_) => timer == Timer::HoldDraw,
             Command::Open => timer == Timer::Open,
             Command::DrainOnTime => timer == Timer::Drain,
@@ -90,6 +97,8 @@ impl Opening {
     fn timers(&self, now: Timestamp) -> impl Iterator<Item = (Timer, Option<Timestamp>)> {
         let first = |order: &BTreeSet<(Timestamp, u32)>| order.first().map(|(time, _)| *time);
         [
+            (Timer::WithholdSeats, self.has_seats_to_withhold().then(Timestamp::default)),
+            (Timer::StartPhase, self.next_phase_at()),
             (Timer::CloseLobby, self.lobby_due()),
             (Timer::HoldDraw, self.draw_due()),
             (Timer::Open, self.open_due()),
@@ -141,6 +150,8 @@ impl Opening {
             Command::Open if self.open_due().is_some() => {
                 Ok(Decision::Accepted(OpeningOpened { at: now }.into()))
             }
+            Command::WithholdSeats { random } => self.withhold_seats(now, *random),
+            Command::StartPhase => self.start_phase(now),
             Command::AdmitNext => self.admit_next(now),
             Command::ExpireAdmissions => self.expire_admissions(now),
             Command::EndVisits => self.end_visits(now),
@@ -195,9 +206,13 @@ impl Opening {
                     seats: found.states.len(),
                 })
             }
-            Command::Join { ticket } | Command::JoinAs { ticket, .. } | Command::Leave { ticket } => {
+            Command::Join { ticket } | Command::JoinAs { ticket, .. } | Command::JoinWith { ticket, .. } | Command::JoinWaitlist { ticket } | Command::Remove { ticket, .. } | Command::Leave { ticket } => {
                 self.ticket_resource(ticket)
             }
+            Command::RemoveSource { source, .. } | Command::RuleSource { source, .. } => {
+                self.queue.sources.get(source).map_or(Resource::Nothing {}, |figures| Resource::Source(*figures))
+            }
+            Command::AskSources => self.source_report(),
             Command::Enter { ticket } | Command::LeaveWindow { ticket } => match self.queue.get(ticket) {
                 Some(entry) => {
                     let leave_by = (entry.state == TicketState::Inside).then_some(entry.deadline);
@@ -238,6 +253,7 @@ impl Opening {
                 self.settlement_resource(*hold, payment_reference)
             }
             Command::Cancel { booking, .. }
+            | Command::CancelAndBlock { booking, .. }
             | Command::Move { booking, .. }
             | Command::ReplaceCode { booking }
             | Command::AskBooking { booking } => self.booking_resource(*booking),

@@ -74,9 +74,6 @@ impl Opening {
     pub(super) fn end_visits(&self, now: Timestamp) -> Result<Decision, Refusal> {
         let due = self.queue.leaving.iter().take_while(|(deadline, _)| *deadline <= now);
         let ended = due.map(|(_, at)| self.ended_visit(self.queue.ticket_at(*at), TicketState::Spent));
-        let members = |visit: &EndedVisit| {
-            1 + visit.released.iter().map(|released| 1 + released.seats.len()).sum::<usize>()
-        };
         let visits = as_many_as_fit(ended, members);
         if visits.is_empty() {
             return Err(Refusal::NotDue);
@@ -84,7 +81,7 @@ impl Opening {
         Ok(Decision::Accepted(VisitsEnded { at: now, visits }.into()))
     }
 
-    fn ended_visit(&self, ticket: Ticket, without_booking: TicketState) -> EndedVisit {
+    pub(super) fn ended_visit(&self, ticket: Ticket, without_booking: TicketState) -> EndedVisit {
         let booked = self.booked_seats(&ticket) > 0;
         let released = self.live_holds(&ticket).map(|(id, hold)| self.released(id, hold)).collect();
         EndedVisit { ticket, state: if booked { TicketState::Done } else { without_booking }, released }
@@ -117,4 +114,9 @@ impl Opening {
         self.visits.remove(&ticket);
         self.queue.set_state_of(&ticket, state)
     }
+}
+
+/// How many of an event's members a visit takes.
+pub(super) fn members(visit: &EndedVisit) -> usize {
+    1 + visit.released.iter().map(|released| 1 + released.seats.len()).sum::<usize>()
 }

@@ -208,6 +208,9 @@ impl Judge {
             | Event::DrawHeld(_)
             | Event::VisitorsReturned(_)
             | Event::VisitsEnded(_)
+            | Event::VisitorWaitlisted(_)
+            | Event::TicketsRemoved(_)
+            | Event::SourceRuled(_)
             | setup_events!()
             | sale_events!()
             | writer_events!() => {}

@@ -180,7 +180,13 @@ impl Facts {
         if let Some(showing) = entry.showing.filter(|_| booked + cancelled > 0 || blocked != 0) {
             let (opening, offset, showing) = (opening.clone(), located.offset, showing.clone());
             let (booked, cancelled) = (many(booked), many(cancelled));
-            self.sales.push(Sale { opening, offset, showing, at, booked, cancelled, blocked });
+            // A cancellation that blocks has two entries, and the table has one row per event and showing.
+            match self.sales.last_mut() {
+                Some(sale) if (&sale.opening, sale.offset, &sale.showing) == (&opening, offset, &showing) => {
+                    sale.blocked += blocked;
+                }
+                _ => self.sales.push(Sale { opening, offset, showing, at, booked, cancelled, blocked }),
+            }
         }
         let Some(hold) = entry.hold else { return };
         let hold = self.holds.entry((opening.clone(), hold)).or_default();

@@ -1,7 +1,7 @@
 //! What operators did in an opening, by the log.
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Value, json};
 use usher_events::event::{Event, PolicyChanged};
 use usher_events::ids::SeatId;
 use usher_events::ledger::{Cause, Entry};
@@ -52,6 +52,21 @@ fn detail(event: &Event) -> String {
             format!("{}, opens {}{drains}, closes {}", event.title, event.opens_at, event.closes_at)
         }
         Event::VisitorsAdmitted(event) => event.admitted.len().to_string(),
+        Event::TicketsRemoved(event) => match (event.source, event.visits.as_slice()) {
+            (None, [visit]) => visit.ticket.to_string(),
+            (source, visits) => format!("{} × {}", source.unwrap_or_default(), visits.len()),
+        },
+        Event::SourceRuled(event) => {
+            format!("{} {}", event.source, json!(event.rule).as_str().unwrap_or_default())
+        }
+        Event::SeatsBlocked(event) => {
+            format!(
+                "{}: {} ({})",
+                event.showing,
+                listed(&[&event.seats[..], &event.kept].concat()),
+                event.reason
+            )
+        }
         Event::PlanAdded(event) => event.name.to_string(),
         Event::ShowingAdded(event) => event.showing.showing.to_string(),
         Event::ShowingChanged(event) => {
@@ -90,7 +105,8 @@ fn sale_detail(entry: &Entry<'_>) -> String {
     }
     let (showing, seats) = (text(entry.showing), listed(entry.seats));
     match entry.cause {
-        Cause::Blocked(reason) => format!("{showing}: {seats} ({reason})"),
+        // It follows a cancellation.
+        Cause::Blocked(reason) => format!(", {showing}: {seats} ({reason})"),
         Cause::Unblocked => format!("{showing}: {seats}"),
         Cause::MovedFrom { blocked: None } => format!("{showing}: {seats} → "),
         Cause::MovedFrom { blocked: Some(reason) } => format!("{showing}: {seats} ({reason}) → "),

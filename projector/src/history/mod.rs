@@ -75,6 +75,9 @@ pub struct Details {
     /// Where the guests came in.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub door: Option<String>,
+    /// Why an operator removed it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
 }
 
 impl Details {
@@ -138,11 +141,23 @@ pub(crate) fn details(event: &Event, mut each: impl FnMut(&Ticket, Details)) {
         Event::VisitsEnded(event) => {
             event.visits.iter().for_each(|visit| each(&visit.ticket, ends(&visit.ticket, visit.state)));
         }
-        Event::VisitorsWentAway(_) | Event::VisitorsReturned(_) => {
+        Event::TicketsRemoved(event) => {
+            for visit in &event.visits {
+                each(
+                    &visit.ticket,
+                    Details { reason: Some(event.reason.clone()), ..ends(&visit.ticket, visit.state) },
+                );
+            }
+        }
+        Event::VisitorsWentAway(_) | Event::VisitorsReturned(_) | Event::VisitorWaitlisted(_) => {
             event.tickets(|ticket| each(ticket, Details::default()));
         }
         sale_events!() => of_seats.into_iter().for_each(|(ticket, details)| each(&ticket, details)),
-        Event::LobbyClosed(_) | Event::DrawHeld(_) | setup_events!() | writer_events!() => {}
+        Event::LobbyClosed(_)
+        | Event::DrawHeld(_)
+        | Event::SourceRuled(_)
+        | setup_events!()
+        | writer_events!() => {}
     }
 }
 

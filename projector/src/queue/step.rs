@@ -200,8 +200,9 @@ impl QueueStep {
                 let ticket = with_deadline(event.ticket, TicketState::Inside, deadline);
                 counted(vec![ticket], StatusPatch::Entered)
             }
-            Event::VisitsEnded(event) => {
-                tickets(event.visits.iter().map(|visit| step(visit.ticket, visit.state)).collect())
+            Event::VisitsEnded(event::VisitsEnded { visits, .. })
+            | Event::TicketsRemoved(event::TicketsRemoved { visits, .. }) => {
+                tickets(visits.iter().map(|visit| step(visit.ticket, visit.state)).collect())
             }
             // The house stands in no line.
             Event::SeatsHeld(event::SeatsHeld { ticket: Ticket::HOUSE, .. })
@@ -217,7 +218,9 @@ impl QueueStep {
             Event::BookingConfirmed(event) if event.visit_ended => {
                 tickets(vec![step(event.ticket, TicketState::Done)])
             }
-            Event::PlanAdded(_)
+            Event::VisitorWaitlisted(_)
+            | Event::SourceRuled(_)
+            | Event::PlanAdded(_)
             | Event::ShowingAdded(_)
             | Event::ShowingChanged(_)
             | Event::HallChanged(_)

@@ -38,6 +38,9 @@ pub enum Kind {
     /// A booking has a new reference and door code.
     #[serde(rename = "booking.code_replaced")]
     CodeReplaced,
+    /// It is the turn of a visitor on the waitlist.
+    #[serde(rename = "visitor.admitted")]
+    VisitorAdmitted,
 }
 
 impl Kind {
@@ -55,6 +58,7 @@ impl Kind {
             Self::BookingMoved => "booking.moved",
             Self::RefundPaid => "refund.paid",
             Self::CodeReplaced => "booking.code_replaced",
+            Self::VisitorAdmitted => "visitor.admitted",
         }
     }
 }

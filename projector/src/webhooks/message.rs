@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
-use usher_events::event::{Event, HallChanged, ShowingChanged};
+use usher_events::event::{Admitted, Event, HallChanged, ShowingChanged};
 use usher_events::ids::{OpeningId, SeatId};
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::plan::Showing;
@@ -108,8 +108,8 @@ fn token(subject: &str, at: Timestamp) -> String {
     digest[..4].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Kind, subject and data of everything that an event says of holds, bookings and
-/// showings.
+/// Kind, subject and data of everything that an event says of holds, bookings, showings and
+/// the waitlist.
 fn told(event: &Event) -> Vec<(Kind, String, Value)> {
     if let Event::ShowingChanged(ShowingChanged { showing, .. })
     | Event::HallChanged(HallChanged { showing, .. }) = event
@@ -125,6 +125,7 @@ fn told(event: &Event) -> Vec<(Kind, String, Value)> {
             ends_at,
             venue,
             region,
+            external_id,
             prices,
             ..
         } = showing;
@@ -132,8 +133,17 @@ fn told(event: &Event) -> Vec<(Kind, String, Value)> {
             "showing": showing, "title": title, "titles": titles, "starts_at": starts_at.to_rfc3339(),
             "time_zone": time_zone, "cancelled": cancelled, "plan": plan,
             "ends_at": ends_at.map(Timestamp::to_rfc3339), "venue": venue, "region": region, "prices": prices,
+            "external_id": external_id,
         });
         return vec![(Kind::ShowingChanged, format!("showings/{showing}"), data)];
+    }
+    if let Event::VisitorsAdmitted(event) = event {
+        let listed = event.admitted.iter().filter(|_| event.waitlist);
+        let told = |&Admitted { ticket, number }| {
+            let data = json!({"ticket": ticket, "number": number, "enter_by": event.enter_by.to_rfc3339()});
+            (Kind::VisitorAdmitted, format!("tickets/{ticket}"), data)
+        };
+        return listed.map(told).collect();
     }
     let entries = ledger::entries(event, None);
     let vacated = entries.first().map_or(&[][..], |first| first.seats);

@@ -56,7 +56,11 @@ impl Naming {
     ) -> Option<String> {
         let is_about_seats = !matches!(
             message.kind,
-            Kind::HoldExtended | Kind::ShowingChanged | Kind::RefundPaid | Kind::CodeReplaced
+            Kind::HoldExtended
+                | Kind::ShowingChanged
+                | Kind::RefundPaid
+                | Kind::CodeReplaced
+                | Kind::VisitorAdmitted
         );
         let body = serde_json::from_str::<Value>(&message.body).ok().filter(|_| is_about_seats);
         let Some(mut body) = body else { return Some(message.body.clone()) };

@@ -175,9 +175,16 @@ async fn a_showing_s_sales_are_told_by_the_minute_against_what_is_for_sale() {
         remaining: seats(&["A2"]),
         fares: Default::default(),
         unpaid: false,
+        blocked: None,
     };
-    let block =
-        SeatsBlocked { at: at(176), showing: evening(), seats: seats(&["C1", "C2"]), reason: "x".to_owned() };
+    let block = SeatsBlocked {
+        at: at(176),
+        showing: evening(),
+        seats: seats(&["C1", "C2"]),
+        reason: "x".to_owned(),
+        until: None,
+        kept: Vec::new(),
+    };
     let unblock = SeatsUnblocked { at: at(300), showing: evening(), seats: seats(&["C1"]), by_hand: true };
     let events = ann_holds().into_iter().chain([
         booked(ANN, hold_id(1), &["A1", "A2"], true),

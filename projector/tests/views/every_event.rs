@@ -66,7 +66,15 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
             },
         }
         .into(),
-        SeatsBlocked { at: at(6), showing: evening(), seats: seats(&["C4"]), reason: "x".to_owned() }.into(),
+        SeatsBlocked {
+            at: at(6),
+            showing: evening(),
+            seats: seats(&["C4"]),
+            reason: "x".to_owned(),
+            until: None,
+            kept: Vec::new(),
+        }
+        .into(),
         SeatsUnblocked { at: at(7), showing: evening(), seats: seats(&["C4"]), by_hand: true }.into(),
         joined(BEN, None),
         joined(CAT, None),
@@ -94,6 +102,7 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
             enter_by: at(88),
             serving_number: 3,
             next_admission_at: at(69),
+            waitlist: false,
         }
         .into(),
         AdmissionsExpired { at: at(89), away: vec![BEN], spent: vec![] }.into(),
@@ -137,6 +146,7 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
             remaining: seats(&["A3"]),
             fares: Default::default(),
             unpaid: false,
+            blocked: None,
         }
         .into(),
         VisitsEnded {

@@ -80,6 +80,7 @@ pub(crate) fn showing(name: &str, plan: &str) -> Showing {
         ends_at: None,
         prices: Default::default(),
         region: None,
+        external_id: None,
         venue: None,
     }
 }
@@ -338,6 +339,7 @@ impl World {
             while let Some(due) = self.openings[at].1.due(self.now) {
                 let command = match due {
                     Due::Decide(command) => command,
+                    Due::Random(command) => command(u32::MAX / 2),
                     Due::Hash(job) => {
                         let seed = job.needs_seed().map(|_| SEED);
                         job.run(seed)

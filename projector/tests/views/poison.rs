@@ -43,7 +43,14 @@ fn impossible() -> [Vec<Fact>; 3] {
     let entered = VisitorEntered { at, ticket, leave_by: at };
     let showing = ShowingId::new("evening").unwrap();
     let nowhere = vec![SeatId::new("Z9").unwrap()];
-    let blocked = SeatsBlocked { at, showing: showing.clone(), seats: nowhere, reason: "camera".to_owned() };
+    let blocked = SeatsBlocked {
+        at,
+        showing: showing.clone(),
+        seats: nowhere,
+        reason: "camera".to_owned(),
+        until: None,
+        kept: Vec::new(),
+    };
     let released = ReleasedHold { hold: HoldId(Uuid::max()), showing, seats: Vec::new() };
     let released = HoldReleased { at, ticket, released };
     let poison = |event| with_poison(Fact::Happened(opening(), event));

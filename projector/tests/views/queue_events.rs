@@ -136,7 +136,13 @@ async fn admissions_older_than_five_minutes_before_the_newest_are_forgotten() {
 
 #[tokio::test]
 async fn joins_older_than_five_minutes_before_the_newest_are_forgotten_but_counted() {
-    let join = |ticket, seconds| VisitorJoined { at: at(seconds), ticket, number: None, subject: None };
+    let join = |ticket, seconds| VisitorJoined {
+        at: at(seconds),
+        ticket,
+        number: None,
+        subject: None,
+        source: None,
+    };
     let joins = [join(ANN, 1), join(BEN, 301), join(CAT, 309)].map(Event::from);
     let status = after([scheduled()].into_iter().chain(joins)).await.status().await;
     assert_eq!(status.inflow.into_iter().collect::<Vec<_>>(), [(at(300).0, 2)]);

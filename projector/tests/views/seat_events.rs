@@ -51,8 +51,14 @@ async fn what_the_house_holds_puts_nobody_in_line() {
 
 #[tokio::test]
 async fn seats_may_be_taken_out_of_sale_and_given_back() {
-    let block =
-        SeatsBlocked { at: at(1), showing: evening(), seats: seats(&["C1"]), reason: "camera".to_owned() };
+    let block = SeatsBlocked {
+        at: at(1),
+        showing: evening(),
+        seats: seats(&["C1"]),
+        reason: "camera".to_owned(),
+        until: None,
+        kept: Vec::new(),
+    };
     let unblock = SeatsUnblocked { at: at(2), showing: evening(), seats: seats(&["C1"]), by_hand: true };
     assert_eq!(after([scheduled(), block.clone().into()]).await.seat("C1").await, SeatState::Blocked);
     let views = after([scheduled(), block.into(), unblock.into()]).await;
@@ -133,6 +139,7 @@ async fn a_cancellation_frees_the_seats_and_with_the_last_one_the_booking_is_can
             remaining: seats(remaining),
             fares: Default::default(),
             unpaid: false,
+            blocked: None,
         }
         .into()
     };

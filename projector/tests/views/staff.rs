@@ -51,8 +51,17 @@ pub(crate) fn acts() -> Vec<Event> {
         }
         .into()
     };
-    let block =
-        |names| SeatsBlocked { at, showing: matinee(), seats: seats(names), reason: "x".into() }.into();
+    let block = |names| {
+        SeatsBlocked {
+            at,
+            showing: matinee(),
+            seats: seats(names),
+            reason: "x".into(),
+            until: None,
+            kept: Vec::new(),
+        }
+        .into()
+    };
     let Event::SeatsHeld(early) = held(house, hold_id(8), &["C2"]) else { unreachable!() };
     let Event::BookingConfirmed(guest) = booked(house, hold_id(9), &["C1"], false) else { unreachable!() };
     let released = ReleasedHold { hold: hold_id(8), showing: matinee(), seats: seats(&["C2"]) };

@@ -72,7 +72,7 @@ pub(crate) fn scheduled() -> Event {
 }
 
 pub(crate) fn joined(ticket: Ticket, number: Option<u32>) -> Event {
-    VisitorJoined { at: at(1), ticket, number, subject: None }.into()
+    VisitorJoined { at: at(1), ticket, number, subject: None, source: None }.into()
 }
 
 pub(crate) fn lobby_closed(cohort: &[Ticket]) -> Event {
@@ -101,6 +101,7 @@ pub(crate) fn admitted(ticket: Ticket, number: u32, seconds: u32) -> Event {
         enter_by: at(seconds + 20),
         serving_number: number,
         next_admission_at: at(seconds + 1),
+        waitlist: false,
     }
     .into()
 }

@@ -68,7 +68,13 @@ async fn the_flow_has_who_ever_joined_was_admitted_entered_and_missed() {
 #[tokio::test]
 async fn the_flow_shows_the_last_minutes_to_who_comes_in_the_middle() {
     let ago = |seconds: i64| Timestamp(Timestamp::now().0 - seconds * 1_000);
-    let join = |ticket, seconds| VisitorJoined { at: ago(seconds), ticket, number: None, subject: None };
+    let join = |ticket, seconds| VisitorJoined {
+        at: ago(seconds),
+        ticket,
+        number: None,
+        subject: None,
+        source: None,
+    };
     let events = [join(ANN, 3_600), join(BEN, 120), join(CAT, 120)].map(Event::from);
     let world = World::after([scheduled().into()].into_iter().chain(events)).await;
     let flow = world.send(&get(format!("{PREMIERE}/flow")).by(OPERATOR)).await.expect(200);

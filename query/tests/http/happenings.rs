@@ -67,6 +67,7 @@ pub(crate) fn scheduled() -> OpeningScheduled {
         ends_at: None,
         prices: Default::default(),
         region: None,
+        external_id: None,
         venue: None,
     };
     OpeningScheduled {
@@ -87,7 +88,7 @@ pub(crate) fn scheduled() -> OpeningScheduled {
 }
 
 pub(crate) fn joined(ticket: Ticket, number: Option<u32>) -> Event {
-    VisitorJoined { at: at(1), ticket, number, subject: None }.into()
+    VisitorJoined { at: at(1), ticket, number, subject: None, source: None }.into()
 }
 
 pub(crate) fn lobby_closed(cohort: &[Ticket]) -> Event {
@@ -116,6 +117,7 @@ pub(crate) fn admitted(ticket: Ticket, number: u32, at: Timestamp) -> Event {
         enter_by: at.plus_s(20),
         serving_number: number,
         next_admission_at: at.plus_s(1),
+        waitlist: false,
     }
     .into()
 }

@@ -98,6 +98,7 @@ async fn opening_over() -> World {
             remaining: seats(&["A2"]),
             fares: Default::default(),
             unpaid: false,
+            blocked: None,
         }
         .into(),
         RefundPaid { at, refund: RefundId { booking, seats_left: 1 }, ticket, payment_reference: paid() }

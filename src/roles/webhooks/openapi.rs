@@ -33,7 +33,7 @@ struct WebhookEvent {
     /// Determines the schema of `data`. Ignore types that you do not know.
     #[schema(example = "booking.confirmed")]
     r#type: String,
-    /// `holds/`, `bookings/` or `showings/`, followed by the id.
+    /// `holds/`, `bookings/`, `showings/` or `tickets/`, followed by the id.
     #[schema(example = "bookings/528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10")]
     subject: String,
     #[schema(format = DateTime, example = "2026-03-01T11:02:00Z")]
@@ -209,11 +209,24 @@ struct ShowingChangedData {
     plan: String,
     venue: Option<String>,
     region: Option<String>,
+    external_id: Option<String>,
     /// Prices that override the plan's.
     prices: Option<Prices>,
 }
 
-const KINDS: [Kind; 11] = [
+/// A visitor on the waitlist whose turn it is.
+#[derive(ToSchema)]
+struct VisitorAdmittedData {
+    opening: String,
+    /// The visitor's queue ticket.
+    ticket: String,
+    number: u32,
+    /// Deadline to enter.
+    #[schema(format = DateTime)]
+    enter_by: String,
+}
+
+const KINDS: [Kind; 12] = [
     Kind::SeatsHeld,
     Kind::HoldExtended,
     Kind::HoldReleased,
@@ -225,6 +238,7 @@ const KINDS: [Kind; 11] = [
     Kind::RefundDue,
     Kind::RefundPaid,
     Kind::ShowingChanged,
+    Kind::VisitorAdmitted,
 ];
 
 /// The summary of a type, and the schema of its `data`. A new type also belongs in [`KINDS`].
@@ -243,6 +257,9 @@ fn summary_and_data(kind: Kind, components: &mut Components) -> (&'static str, R
         Kind::RefundDue => ("A payment could not be booked", register::<RefundDueData>(components)),
         Kind::RefundPaid => ("A refund was marked as paid", register::<RefundPaidData>(components)),
         Kind::ShowingChanged => ("A showing was changed", register::<ShowingChangedData>(components)),
+        Kind::VisitorAdmitted => {
+            ("A visitor on the waitlist was admitted", register::<VisitorAdmittedData>(components))
+        }
     }
 }
 

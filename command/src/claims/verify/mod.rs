@@ -10,6 +10,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use jsonwebtoken::{Algorithm, crypto};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
+use serde_json::Value;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 
@@ -40,6 +41,7 @@ pub struct IssuerConfig {
 pub struct Person {
     pub(super) issuer: Arc<str>,
     pub(super) subject: String,
+    pub(crate) groups: Vec<String>,
 }
 
 impl std::fmt::Debug for Person {
@@ -113,6 +115,9 @@ struct Claims {
     aud: Option<Audience>,
     exp: f64,
     nbf: Option<f64>,
+    /// Of any type, because issuers sent claims with this field before usher read it.
+    #[serde(default)]
+    groups: Value,
 }
 
 /// One, or a list of them.
@@ -212,8 +217,17 @@ impl Issuers {
         if claims.sub.is_empty() || claims.sub.len() > MAX_SUBJECT_BYTES {
             return Err(ClaimRefused::Subject);
         }
-        Ok(Person { issuer: Arc::clone(&issuer.name), subject: claims.sub })
+        Ok(Person { issuer: Arc::clone(&issuer.name), subject: claims.sub, groups: names(claims.groups) })
     }
+}
+
+/// A string, or the strings in a list.
+fn names(value: Value) -> Vec<String> {
+    let values = match value {
+        Value::Array(values) => values,
+        value => vec![value],
+    };
+    values.iter().filter_map(Value::as_str).map(ToOwned::to_owned).collect()
 }
 
 /// The header or the claims of a token, from how they are written there.

@@ -92,7 +92,13 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
         };
         for visitor in 0..VISITORS {
             let ticket = ticket(visitor);
-            self.happens(VisitorJoined { at: AT, ticket, number: Some(visitor + 1), subject: None });
+            self.happens(VisitorJoined {
+                at: AT,
+                ticket,
+                number: Some(visitor + 1),
+                subject: None,
+                source: None,
+            });
         }
         for first in (0..buyers).step_by(10) {
             let admitted = (first..first + 10).map(|at| Admitted { ticket: ticket(at), number: at + 1 });
@@ -103,6 +109,7 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
                 enter_by: AT,
                 serving_number: first + 10,
                 next_admission_at: AT,
+                waitlist: false,
             });
             for visitor in first..first + 10 {
                 self.visits(visitor, ticket(visitor));

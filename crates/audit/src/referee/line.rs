@@ -191,7 +191,14 @@ impl Line {
                 self.becomes(event.ticket, TicketState::Done, totals);
             }
             Event::OpeningClosed(_) => self.is_closed = true,
-            setup_events!() | sale_events!() | writer_events!() => return,
+            Event::TicketsRemoved(event) => {
+                event.visits.iter().for_each(|visit| self.becomes(visit.ticket, visit.state, totals));
+            }
+            Event::VisitorWaitlisted(_)
+            | Event::SourceRuled(_)
+            | setup_events!()
+            | sale_events!()
+            | writer_events!() => return,
         }
         self.rest();
     }

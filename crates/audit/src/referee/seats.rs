@@ -3,7 +3,7 @@
 use hashbrown::{HashMap, HashSet};
 use usher_events::event::{
     BookingMoved, Event, HallChanged, HoldExtended, PaymentEnded, PaymentStarted, ReleasedHold,
-    TAKEOVER_GRACE_S,
+    TAKEOVER_GRACE_S, TicketsRemoved, VisitsEnded,
 };
 use usher_events::ids::{HoldId, SeatId, ShowingId};
 use usher_events::states::HoldState;
@@ -282,8 +282,9 @@ impl Seats {
             Event::VisitorLeft(event) => {
                 event.released.iter().for_each(|released| self.end(released, HoldState::Released, broken));
             }
-            Event::VisitsEnded(event) => {
-                let released = event.visits.iter().flat_map(|visit| &visit.released);
+            Event::VisitsEnded(VisitsEnded { visits, .. })
+            | Event::TicketsRemoved(TicketsRemoved { visits, .. }) => {
+                let released = visits.iter().flat_map(|visit| &visit.released);
                 released.for_each(|released| self.end(released, HoldState::Released, broken));
             }
             Event::BookingConfirmed(event) => {

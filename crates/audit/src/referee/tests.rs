@@ -55,7 +55,8 @@ fn capacity(capacity: u32) -> Event {
 }
 
 fn joined(ticket: Ticket, number: u32) -> Event {
-    VisitorJoined { at: AT, ticket, number: (number > 0).then_some(number), subject: None }.into()
+    VisitorJoined { at: AT, ticket, number: (number > 0).then_some(number), subject: None, source: None }
+        .into()
 }
 
 /// A capacity of two, and Ann, Ben and Cat in line as 1, 2 and 3.
@@ -72,6 +73,7 @@ fn admitted(who: &[(Ticket, u32)]) -> Event {
         enter_by: AT,
         serving_number: 0,
         next_admission_at: AT,
+        waitlist: false,
     }
     .into()
 }

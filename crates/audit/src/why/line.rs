@@ -93,6 +93,8 @@ impl Explainer<'_> {
             ),
             How::Entered => ("VisitorEntered", format!("Came in to choose seats, until {until}.")),
             How::Left => ("VisitorLeft", "Gave the place up.".to_owned()),
+            How::Waitlisted => ("VisitorWaitlisted", "Joined the waitlist.".to_owned()),
+            How::Removed => ("TicketsRemoved", "Was removed by an operator.".to_owned()),
             How::WentOut => ("VisitsEnded", "Left the seat window.".to_owned()),
             How::TimeUp => ("VisitsEnded", "The time to choose was over.".to_owned()),
             How::Booked => ("BookingConfirmed", "Was done.".to_owned()),

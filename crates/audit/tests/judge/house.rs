@@ -159,6 +159,7 @@ impl House {
             self.now = self.now.max(due);
             let command = match self.opening.due(self.now) {
                 Some(Due::Decide(command)) => command,
+                Some(Due::Random(command)) => command(u32::MAX / 2),
                 Some(Due::Hash(job)) => {
                     let seed = job.needs_seed().map(|_| SEED);
                     job.run(seed)

@@ -14,7 +14,7 @@ pub(crate) struct ProblemFields {
     /// `invalid`, `malformed`: the path of the field, or the name of the parameter or header.
     field: Option<String>,
     /// `refund-due`: seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats.
-    /// `pass-refused`, `claim-refused`: why the token was rejected.
+    /// `pass-refused`, `claim-refused`: why the token was rejected. `no-waitlist`: off, seats-left or not-waiting.
     reason: Option<String>,
     /// `refund-due`: the refund's id, as in the `refund.due` webhook and the list of refunds.
     refund: Option<String>,
@@ -70,8 +70,12 @@ pub(crate) struct ProblemFields {
     position: Option<u32>,
     /// `not-your-turn`: the highest number admitted so far.
     serving_number: Option<u32>,
-    /// `full`, `too-many-tickets`: the limit of queue tickets.
+    /// `full`, `too-many-tickets`, `source-limit`: the limit of queue tickets.
     max_tickets: Option<u32>,
+    /// `source-limit`: when a place behind the draw is available. `not-in-group`: when the next phase starts. Null
+    /// if there is none.
+    #[schema(format = DateTime)]
+    retry_at: Option<String>,
     /// `nothing-to-admit`: the unused capacity.
     free_slots: Option<u32>,
     /// `nothing-to-admit`: the number of waiting visitors who are present.

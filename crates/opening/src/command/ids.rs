@@ -48,6 +48,15 @@ impl Command {
             | Self::BringBeacon { .. }
             | Self::Join { .. }
             | Self::JoinAs { .. }
+            | Self::JoinWith { .. }
+            | Self::JoinWaitlist { .. }
+            | Self::Remove { .. }
+            | Self::RemoveSource { .. }
+            | Self::RuleSource { .. }
+            | Self::AskSources
+            | Self::CancelAndBlock { .. }
+            | Self::WithholdSeats { .. }
+            | Self::StartPhase
             | Self::Leave { .. }
             | Self::Enter { .. }
             | Self::LeaveWindow { .. }
@@ -105,6 +114,9 @@ impl Command {
         if let Self::CallOff { booking } = self {
             hasher.update(booking.0.as_bytes());
         }
+        if let Self::WithholdSeats { random } = self {
+            hasher.update(&random.to_le_bytes());
+        }
         derived_id(&Hash(hasher.finalize().into()))
     }
 
@@ -128,6 +140,16 @@ impl Command {
             Self::BringBeacon { .. } => "bring-beacon",
             Self::Join { .. } => "join",
             Self::JoinAs { .. } => "join-as",
+            Self::JoinWith { joiner, .. } if joiner.groups.is_some() => "join-as",
+            Self::JoinWith { .. } => "join",
+            Self::JoinWaitlist { .. } => "join-waitlist",
+            Self::Remove { .. } => "remove",
+            Self::RemoveSource { .. } => "remove-source",
+            Self::RuleSource { .. } => "rule-source",
+            Self::AskSources => "ask-sources",
+            Self::CancelAndBlock { .. } => "cancel-and-block",
+            Self::WithholdSeats { .. } => "withhold-seats",
+            Self::StartPhase => "start-phase",
             Self::Leave { .. } => "leave",
             Self::Enter { .. } => "enter",
             Self::LeaveWindow { .. } => "leave-window",
@@ -182,6 +204,9 @@ impl Command {
                 | VisitorsWentAway(_)
                 | VisitorEntered(_)
                 | VisitsEnded(_)
+                | VisitorWaitlisted(_)
+                | TicketsRemoved(_)
+                | SourceRuled(_)
                 | LobbyClosed(_)
                 | DrawHeld(_)
                 | OpeningOpened(_)
@@ -192,6 +217,7 @@ impl Command {
                 | RefundPaid(_)
                 | RefusalsCounted(_)
         ) && !matches!(event, SeatsUnblocked(unblocked) if !unblocked.by_hand)
+            && !matches!(event, SeatsBlocked(blocked) if blocked.until.is_some())
             && !matches!(event, VisitorsAdmitted(admitted) if admitted.admission.is_none())
             && !matches!(event, HoldExtended(extended) if extended.extension == ExtensionId::FOR_PAYMENT)
     }

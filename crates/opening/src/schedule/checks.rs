@@ -4,7 +4,7 @@ use garde::Validate;
 use jiff::tz::TimeZone;
 use usher_events::event::Beacon;
 use usher_events::plan::{Plan, Showing, Titles};
-use usher_events::policy::Policy;
+use usher_events::policy::{Join, Policy};
 use usher_events::text;
 use usher_events::time::Timestamp;
 
@@ -51,7 +51,7 @@ pub(crate) fn check_showing(path: &str, showing: &Showing) -> Result<(), Refusal
             return Err(Refusal::invalid(field("ends_at"), "must be after `starts_at`"));
         }
     }
-    let mut places = [("venue", &showing.venue), ("region", &showing.region)].into_iter();
+    let mut places = [("venue", &showing.venue), ("region", &showing.region), ("external_id", &showing.external_id)].into_iter();
     places.try_for_each(|(name, text)| text.as_ref().map_or(Ok(()), |text| check_text(&field(name), text)))
 }
 
@@ -178,8 +178,31 @@ pub(crate) fn check_plan(plan: &Plan, seating: &str, details: &str) -> Result<()
 pub(crate) fn check_policy(policy: &Policy) -> Result<(), Refusal> {
     let report = policy.validate();
     let first = report.as_ref().err().and_then(|report| report.iter().next());
-    match first {
-        Some((path, error)) => Err(Refusal::invalid(format!("policy.{path}"), error.to_string())),
-        None => Ok(()),
+    if let Some((path, error)) = first {
+        return Err(Refusal::invalid(format!("policy.{path}"), error.to_string()));
     }
+    let phases = policy.phases.iter().enumerate();
+    let phases = phases.map(|(i, phase)| (format!("policy.phases[{i}].groups"), phase.join, &phase.groups));
+    for (field, join, groups) in [("policy.groups".to_owned(), policy.join, &policy.groups)].into_iter().chain(phases) {
+        if join != Join::Claim && !groups.is_empty() {
+            return Err(Refusal::invalid(field, "requires `join` to be `claim`"));
+        }
+        groups.iter().try_for_each(|group| check_text(&field, group))?;
+    }
+    if let Some(after_draw) = policy.max_per_source_after_draw
+        && policy.max_per_source.is_none_or(|in_draw| in_draw > after_draw)
+    {
+        let problem = "requires a `max_per_source` that is not greater";
+        return Err(Refusal::invalid("policy.max_per_source_after_draw", problem));
+    }
+    // Otherwise the queue runs through the sold-out hall, and nobody waits for returned seats.
+    for (field, rule) in [
+        ("policy.return_within_s", policy.return_within_s),
+        ("policy.waitlist_enter_within_s", policy.waitlist_enter_within_s),
+    ] {
+        if rule.is_some() && !policy.only_while_seats_last {
+            return Err(Refusal::invalid(field, "requires `only_while_seats_last`"));
+        }
+    }
+    Ok(())
 }

@@ -21,7 +21,7 @@ fn join_as(ticket: Ticket, subject: Hash) -> Command {
 }
 
 fn joined_as(ticket: Ticket, number: Option<u32>, subject: Hash) -> Event {
-    VisitorJoined { at: at(0), ticket, number, subject: Some(subject) }.into()
+    VisitorJoined { at: at(0), ticket, number, subject: Some(subject), source: None }.into()
 }
 
 fn moved(from: Ticket, to: Ticket, number: Option<u32>, state: TicketState) -> TicketMoved {
@@ -44,7 +44,7 @@ fn lobby() -> Given {
 #[test]
 fn an_opening_for_claims_takes_nobody_without_one() {
     two_in_line().when(Command::Join { ticket: CAT }).then_refused(Refusal::ClaimNeeded);
-    let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(Hash([3; 32])) };
+    let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(Hash([3; 32])), source: None };
     two_in_line().when(join_as(CAT, Hash([3; 32]))).then(third);
 }
 
@@ -56,7 +56,7 @@ fn who_has_a_place_already_hears_of_it_without_a_claim() {
 
 #[test]
 fn an_opening_for_anyone_keeps_no_subject() {
-    let third = VisitorJoined { at: at(0), ticket: visitor(5), number: Some(5), subject: None };
+    let third = VisitorJoined { at: at(0), ticket: visitor(5), number: Some(5), subject: None, source: None };
     given(four_in_line()).when(join_as(visitor(5), KIM)).then(third);
 }
 
@@ -132,7 +132,7 @@ fn who_had_their_turn_or_spent_it_does_not_join_again() {
 #[test]
 fn who_left_may_join_again_at_the_end_of_the_line() {
     let after = two_in_line().and(left(at(1), ANN));
-    let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(KIM) };
+    let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(KIM), source: None };
     after.when(join_as(CAT, KIM)).then(third.clone());
     after.and(third.into()).when(join_as(DAN, KIM)).then(moved(CAT, DAN, Some(3), TicketState::Waiting));
 }
@@ -178,6 +178,6 @@ fn people_are_told_apart_and_a_snapshot_remembers_them() {
     line.when(join_as(CAT, KIM)).then(moved(ANN, CAT, Some(1), TicketState::Waiting));
     let mut close = KIM;
     close.0[15] ^= 1;
-    let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(close) };
+    let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(close), source: None };
     line.when(join_as(CAT, close)).then(third);
 }

@@ -94,6 +94,7 @@ pub(super) fn showing(name: &str) -> Showing {
         ends_at: None,
         prices: Default::default(),
         region: None,
+        external_id: None,
         venue: None,
     }
 }
@@ -212,11 +213,11 @@ pub(super) fn closed(now: Timestamp) -> Event {
 // --- the waiting room -------------------------------------------------------
 
 pub(super) fn in_lobby(ticket: Ticket) -> Event {
-    VisitorJoined { at: at(-60), ticket, number: None, subject: None }.into()
+    VisitorJoined { at: at(-60), ticket, number: None, subject: None, source: None }.into()
 }
 
 pub(super) fn joined(ticket: Ticket, number: u32) -> Event {
-    VisitorJoined { at: at(0), ticket, number: Some(number), subject: None }.into()
+    VisitorJoined { at: at(0), ticket, number: Some(number), subject: None, source: None }.into()
 }
 
 pub(super) fn left(now: Timestamp, ticket: Ticket) -> Event {
@@ -260,8 +261,7 @@ pub(super) fn admitted(now: Timestamp, who: &[(Ticket, u32)]) -> Event {
         enter_by: now.plus_s(120),
         serving_number: who.iter().map(|(_, number)| *number).max().unwrap(),
         next_admission_at: now,
-        admitted,
-    }
+        admitted, waitlist: false }
     .into()
 }
 
@@ -328,8 +328,7 @@ pub(super) fn cancelled(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) 
         freed: seats(names),
         remaining: vec![],
         fares: Default::default(),
-        unpaid: false,
-    }
+        unpaid: false, blocked: None }
 }
 
 /// Hold `id` of `ticket` became booking `id`, paid with `p-1`.

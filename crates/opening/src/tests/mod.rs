@@ -159,6 +159,7 @@ impl Given {
         while let Some(due) = self.opening.due(self.now) {
             let command = match due {
                 Due::Decide(command) => command,
+                Due::Random(command) => command(u32::MAX / 2),
                 Due::Hash(job) => {
                     let seed = job.needs_seed().map(|_| facts::SEED);
                     job.run(seed)

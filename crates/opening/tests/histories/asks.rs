@@ -321,6 +321,7 @@ fn showing() -> impl Strategy<Value = Showing> {
         ends_at: None,
         prices: Default::default(),
         region: None,
+        external_id: None,
         venue: None,
     })
 }
@@ -449,6 +450,7 @@ fn schedule() -> impl Strategy<Value = Schedule> {
                 ends_at: None,
                 prices: Default::default(),
                 region: None,
+                external_id: None,
                 venue: None,
             };
             Schedule {

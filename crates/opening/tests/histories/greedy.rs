@@ -97,6 +97,7 @@ fn schedule(claims: bool, random: &mut StdRng) -> Schedule {
         ends_at: None,
         prices: Default::default(),
         region: None,
+        external_id: None,
         venue: None,
     };
     Schedule {

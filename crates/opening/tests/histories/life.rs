@@ -263,6 +263,7 @@ impl Life {
             let command = match self.opening.due(self.now) {
                 None => return Ok(()),
                 Some(Due::Decide(command)) => command,
+                Some(Due::Random(command)) => command(u32::MAX / 2),
                 Some(Due::Hash(job)) => {
                     let seed = job.needs_seed().map(|_| SEED);
                     job.run(seed)

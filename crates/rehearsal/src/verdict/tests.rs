@@ -69,7 +69,14 @@ fn scheduled(capacity: u32) -> Event {
 }
 
 fn joined(script: &Script, visitor: u32) -> Event {
-    VisitorJoined { at: AT, ticket: script.ticket(visitor), number: Some(visitor + 1), subject: None }.into()
+    VisitorJoined {
+        at: AT,
+        ticket: script.ticket(visitor),
+        number: Some(visitor + 1),
+        subject: None,
+        source: None,
+    }
+    .into()
 }
 
 fn admitted(script: &Script, visitors: &[u32]) -> Event {
@@ -81,6 +88,7 @@ fn admitted(script: &Script, visitors: &[u32]) -> Event {
         enter_by: AT,
         serving_number: 0,
         next_admission_at: AT,
+        waitlist: false,
     }
     .into()
 }

@@ -135,7 +135,7 @@ impl BookingReader for PostgresBookings {
     ) -> Result<AsOf<Vec<Showing>>, ViewError> {
         let query = with_checkpoint!(
             "SELECT true AS found, showing, title, titles::text AS titles, starts_at, time_zone, plan, cancelled, rank,
-                    released::text AS released, ends_at, venue, region, prices::text AS prices
+                    released::text AS released, ends_at, venue, region, external_id, prices::text AS prices
              FROM showings WHERE opening = $2"
         );
         let rows = self.rows(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
@@ -154,6 +154,7 @@ impl BookingReader for PostgresBookings {
                     ends_at: row.try_get::<Option<i64>, _>("ends_at")?.map(Timestamp),
                     venue: row.try_get("venue")?,
                     region: row.try_get("region")?,
+                    external_id: row.try_get("external_id")?,
                     prices: or_default(row, "prices")?,
                 })
             };

@@ -64,14 +64,14 @@ pub(super) async fn add_showings(
     let count = |state: SeatState| column(&counts, |counts| signed(counts.of(state)));
     let insert = sqlx::query(
         "INSERT INTO showings (opening, showing, title, starts_at, plan, free, blocked, time_zone, titles, cancelled,
-                               released, ends_at, venue, region, prices)
+                               released, ends_at, venue, region, prices, external_id)
          SELECT opening, showing, title, starts_at, plan, free, blocked, time_zone, titles::jsonb, cancelled,
-                released::jsonb, ends_at, venue, region, prices::jsonb
+                released::jsonb, ends_at, venue, region, prices::jsonb, external_id
          FROM UNNEST($1::text[], $2::text[], $3::text[], $4::bigint[], $5::text[], $6::bigint[], $7::bigint[],
                      $8::text[], $9::text[], $10::boolean[], $11::text[], $12::bigint[], $13::text[], $14::text[],
-                     $15::text[])
+                     $15::text[], $16::text[])
               WITH ORDINALITY AS new (opening, showing, title, starts_at, plan, free, blocked, time_zone, titles,
-                                      cancelled, released, ends_at, venue, region, prices, nth)
+                                      cancelled, released, ends_at, venue, region, prices, external_id, nth)
          ORDER BY nth",
     );
     let insert = insert
@@ -89,7 +89,8 @@ pub(super) async fn add_showings(
         .bind(column(showings, |(_, showing)| showing.ends_at.map(|at| at.0)))
         .bind(column(showings, |(_, showing)| showing.venue.clone()))
         .bind(column(showings, |(_, showing)| showing.region.clone()))
-        .bind(json(showings, |(_, showing)| &showing.prices)?);
+        .bind(json(showings, |(_, showing)| &showing.prices)?)
+        .bind(column(showings, |(_, showing)| showing.external_id.clone()));
     insert.execute(connection).await?;
     Ok(())
 }
@@ -103,7 +104,7 @@ pub(super) async fn change_showing(
     let update = sqlx::query(
         "UPDATE showings SET title = $3, titles = $4::jsonb, starts_at = $5, time_zone = $6, cancelled = $7,
                              released = $8::jsonb, plan = $9, ends_at = $10, venue = $11, region = $12,
-                             prices = $13::jsonb
+                             prices = $13::jsonb, external_id = $14
          WHERE opening = $1 AND showing = $2",
     );
     let update = update.bind(opening.as_str()).bind(showing.showing.as_str()).bind(&showing.title);
@@ -111,7 +112,7 @@ pub(super) async fn change_showing(
     let update = update.bind(&showing.time_zone).bind(showing.cancelled);
     let update = update.bind(serde_json::to_string(&showing.released)?).bind(showing.plan.as_str());
     let update = update.bind(showing.ends_at.map(|at| at.0)).bind(&showing.venue).bind(&showing.region);
-    let update = update.bind(serde_json::to_string(&showing.prices)?);
+    let update = update.bind(serde_json::to_string(&showing.prices)?).bind(&showing.external_id);
     expect(update.execute(connection).await?.rows_affected(), 1, "showing")
 }
 

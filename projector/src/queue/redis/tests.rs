@@ -46,7 +46,7 @@ fn closed() -> Event {
 }
 
 fn joined(ticket: u8) -> Event {
-    VisitorJoined { at: AT, ticket: Ticket([ticket; 32]), number: None, subject: None }.into()
+    VisitorJoined { at: AT, ticket: Ticket([ticket; 32]), number: None, subject: None, source: None }.into()
 }
 
 fn released(showing: &str) -> Event {

@@ -98,6 +98,7 @@ fn cancelled(id: u128, names: &[&str]) -> Event {
         remaining: vec![],
         fares: Default::default(),
         unpaid: false,
+        blocked: None,
     }
     .into()
 }
@@ -246,7 +247,14 @@ fn all_that_a_person_booked_counts_together_whatever_the_ticket() {
     let more = |ticket, booked| Broken::MoreThanTheirShare { ticket, booked, max_seats: 2 };
     let two_each = |subjects: [u8; 2]| {
         let join = |(ticket, number, subject)| {
-            VisitorJoined { at: AT, ticket, number: Some(number), subject: Some(Hash([subject; 32])) }.into()
+            VisitorJoined {
+                at: AT,
+                ticket,
+                number: Some(number),
+                subject: Some(Hash([subject; 32])),
+                source: None,
+            }
+            .into()
         };
         let joined = [(ANN, 1, subjects[0]), (BEN, 2, subjects[1])].map(join);
         let history = inside().into_iter().skip(2).chain([

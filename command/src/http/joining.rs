@@ -1,0 +1,80 @@
+//! Turns a join's claim and address into pseudonyms, where the opening needs them.
+
+use std::net::IpAddr;
+
+use axum::extract::{ConnectInfo, FromRequestParts};
+use axum::http::request::Parts;
+use usher_events::ids::{Actor, OpeningId, Ticket};
+use usher_http::peer::Peer;
+use usher_http::problem::Problem;
+use usher_opening::{Command, Joiner, Pseudonyms, Refusal, Resource};
+
+use super::{CommandState, Shared, problems};
+use crate::claims::{Person, StoreFault, SubjectKey};
+use crate::writer::{Overloaded, Reply};
+
+/// The address that a join counts against; none if its network is exempt.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct SourceAddress(Option<IpAddr>);
+
+impl FromRequestParts<Shared> for SourceAddress {
+    type Rejection = std::convert::Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, state: &Shared) -> Result<Self, Self::Rejection> {
+        let peer = parts.extensions.get().map(|&ConnectInfo(Peer(peer))| peer);
+        Ok(Self(peer.and_then(|peer| state.join_rates.source(peer, &parts.headers))))
+    }
+}
+
+/// Joins, and returns the writer's reply.
+///
+/// Unless the opening's key is in memory, the opening is asked first whether it needs one. So no key is made for an
+/// opening that does not exist or records no pseudonyms.
+pub(super) async fn join(
+    state: &CommandState,
+    opening: &OpeningId,
+    ticket: Ticket,
+    person: Option<&Person>,
+    SourceAddress(address): SourceAddress,
+) -> Result<Result<Reply, Overloaded>, Problem> {
+    let pseudonyms = |key: Option<SubjectKey>| Pseudonyms {
+        subject: key.as_ref().zip(person).and_then(|(key, person)| key.subject(person)),
+        source: key.as_ref().zip(address).and_then(|(key, address)| key.source(address)),
+    };
+    let ask = |pseudonyms| {
+        let command = match (person.map(|person| person.groups.clone()), pseudonyms) {
+            (None, None) => Command::Join { ticket },
+            (groups, pseudonyms) => Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } },
+        };
+        state.ask(opening, None, Actor::Visitor(ticket), command)
+    };
+    let reply = ask(state.claims.known_key(opening).map(|key| pseudonyms(Some(key))))?.await;
+    if !is_refused(&reply, &Refusal::KeyNeeded) {
+        return Ok(reply);
+    }
+    // In a box, because few joins get here, and the others would wait with room for it.
+    Box::pin(async {
+        let is_unused = has_no_subjects(state, opening);
+        if person.is_none() {
+            return Ok(ask(Some(pseudonyms(state.claims.key_for_source(opening, is_unused).await)))?.await);
+        }
+        let key = state.claims.key(opening, is_unused).await;
+        let reply = ask(Some(pseudonyms(key.clone().ok())))?.await;
+        match key {
+            Err(cause) if is_refused(&reply, &Refusal::ClaimNeeded) => Err(problems::no_subject(cause)),
+            _ => Ok(reply),
+        }
+    })
+    .await
+}
+
+fn is_refused(reply: &Result<Reply, Overloaded>, with: &Refusal) -> bool {
+    matches!(reply, Ok(Reply::Refused { refusal, .. }) if **refusal == *with)
+}
+
+async fn has_no_subjects(state: &CommandState, opening: &OpeningId) -> Result<bool, StoreFault> {
+    match state.writers.ask(opening, Command::AskSubjects).await {
+        Reply::Done { resource, .. } => Ok(*resource == Resource::Subjects { count: 0 }),
+        _ => Err(StoreFault("cannot create a key while the opening's writer is unavailable".to_owned())),
+    }
+}

@@ -1,0 +1,176 @@
+//! The sources of joins: finding the largest, exempting or blocking one, and removing its tickets.
+
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::response::Response;
+use serde::Deserialize;
+use usher_events::event::SourceRule;
+use usher_events::ids::{ActedBy, Actor, OpeningId, Source};
+use usher_http::body::{Json, Path, Query};
+use usher_http::problem::Problem;
+use usher_opening::{Command, Resource};
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::callers::Operator;
+use super::tickets::Nothing;
+use super::{Shared, answer};
+use crate::writer::Reply;
+
+pub(super) fn routes() -> OpenApiRouter<Shared> {
+    OpenApiRouter::new()
+        .routes(routes!(report_sources))
+        .routes(routes!(rule_source))
+        .routes(routes!(remove_source))
+}
+
+/// The tickets that came from one IPv4 address or IPv6 /64.
+#[derive(ToSchema)]
+#[allow(dead_code, reason = "describes `usher_opening::SourceFigures`")]
+struct SourceFigures {
+    /// A keyed hash of the address, different in each opening.
+    #[schema(example = "9f31c2aa0b8e4c9f")]
+    source: String,
+    /// Live tickets without a claim. The limit counts these.
+    #[schema(example = 10)]
+    tickets: u32,
+    /// Live tickets with a claim.
+    #[schema(example = 2)]
+    signed_in: u32,
+    /// Tickets that operators have removed.
+    #[schema(example = 0)]
+    removed: u32,
+    rule: SourceRule,
+    /// Seats that its tickets hold. Only in reports.
+    #[schema(nullable = false, example = 8)]
+    held_seats: Option<u32>,
+    /// Not in reports.
+    #[schema(nullable = false, example = "3.1042")]
+    as_of: Option<String>,
+}
+
+/// An opening's largest sources.
+#[derive(ToSchema)]
+#[allow(dead_code, reason = "describes `usher_opening::Resource::Sources`")]
+struct SourceReport {
+    /// Live tickets of all sources.
+    #[schema(example = 6_000)]
+    tickets: u32,
+    /// The 20 with the most live tickets, then up to 20 others that are exempt or blocked.
+    sources: Vec<SourceFigures>,
+    #[schema(example = "3.1042")]
+    as_of: String,
+}
+
+/// Report the largest sources.
+///
+/// Sources are recorded while the policy has `max_per_source`. This changes nothing. It is a POST because the
+/// opening's writer answers it.
+#[utoipa::path(
+    post, path = "/v1/openings/{opening}/source-reports", tag = "console",
+    security(("operator" = [])),
+    params(("opening" = String, Path)),
+    request_body = Nothing,
+    responses(
+        (status = 200, description = "The current figures", body = SourceReport),
+        (status = 404, description = "Problem `unknown-opening`")
+    )
+)]
+async fn report_sources(
+    State(state): State<Shared>,
+    Path(opening): Path<OpeningId>,
+    headers: HeaderMap,
+    Json(Nothing {}): Json<Nothing>,
+) -> Result<Response, Problem> {
+    let actor = Actor::Operator(state.keys.caller(&headers)?.reading_operator(Some(&opening))?.clone());
+    state.decide(opening, None, actor, Command::AskSources).await
+}
+
+/// A source's new rule.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(example = json!({"rule": "exempt"}))]
+struct SourceRuleBody {
+    rule: SourceRule,
+}
+
+/// Exempt or block a source, or undo that.
+///
+/// The rule applies to later joins without a claim.
+#[utoipa::path(
+    put, path = "/v1/openings/{opening}/sources/{source}", tag = "console",
+    security(("operator" = [])),
+    params(("opening" = String, Path), ("source" = String, Path, description = "From a source report")),
+    request_body = SourceRuleBody,
+    responses(
+        (status = 200, description = "The source with its rule", body = SourceFigures),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-source`")
+    )
+)]
+async fn rule_source(
+    State(state): State<Shared>,
+    Path((opening, source)): Path<(OpeningId, Source)>,
+    Operator(actor): Operator,
+    Json(SourceRuleBody { rule }): Json<SourceRuleBody>,
+) -> Result<Response, Problem> {
+    answer::as_change(state.decide(opening, None, actor, Command::RuleSource { source, rule }).await)
+}
+
+#[derive(Deserialize)]
+struct Removal {
+    #[serde(default)]
+    block: bool,
+    #[serde(default)]
+    signed_in: bool,
+}
+
+/// Remove a source's tickets, and release their holds.
+///
+/// It needs a `reason`, which the visitors and auditors see. Their bookings stay, and nobody's number changes.
+/// After a failure, repeat the request to remove the rest.
+#[utoipa::path(
+    delete, path = "/v1/openings/{opening}/sources/{source}/tickets", tag = "console",
+    security(("operator" = [])),
+    params(
+        ("opening" = String, Path), ("source" = String, Path, description = "From a source report"),
+        ("block" = Option<bool>, Query, description = "`true`: block the source first"),
+        ("signed_in" = Option<bool>, Query, description = "`true`: remove tickets with a claim too")
+    ),
+    responses(
+        (status = 200, description = "The source after the removal", body = SourceFigures),
+        (status = 404, description = "Problem `unknown-opening` or `unknown-source`"),
+        (status = 422, description = "Problem `invalid`: the `reason` is missing")
+    )
+)]
+async fn remove_source(
+    State(state): State<Shared>,
+    Path((opening, source)): Path<(OpeningId, Source)>,
+    Operator(actor): Operator,
+    Query(Removal { block, signed_in }): Query<Removal>,
+) -> Result<Response, Problem> {
+    let (reason, partition) = (required_reason(&actor)?, state.writers.partition_of(&opening));
+    if block {
+        let command = Command::RuleSource { source, rule: SourceRule::Blocked };
+        let reply = state.ask(&opening, None, actor.clone(), command)?.await;
+        if !matches!(reply, Ok(Reply::Done { .. })) {
+            return answer::respond(&opening, partition, reply);
+        }
+    }
+    // One event lists a few thousand tickets, and no join is decided between it and its figures.
+    loop {
+        let command = Command::RemoveSource { source, signed_in, reason: reason.clone() };
+        let reply = state.ask(&opening, None, actor.clone(), command)?.await;
+        let has_more = matches!(&reply, Ok(Reply::Done { created: true, resource, .. })
+            if matches!(**resource, Resource::Source(left) if left.tickets > 0 || signed_in && left.signed_in > 0));
+        if !has_more {
+            return answer::as_change(answer::respond(&opening, partition, reply));
+        }
+    }
+}
+
+/// The `?reason=` of a removal.
+pub(super) fn required_reason(actor: &Actor) -> Result<String, Problem> {
+    let missing = || Problem::invalid("reason", "a removal needs a reason, which visitors and auditors see");
+    ActedBy::read(&actor.header()).reason.map(ToOwned::to_owned).ok_or_else(missing)
+}

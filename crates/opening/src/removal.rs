@@ -1,0 +1,60 @@
+//! Operators remove queue tickets, singly or by source.
+
+use usher_events::event::{EndedVisit, TicketState, TicketsRemoved};
+use usher_events::ids::{Source, Ticket};
+use usher_events::time::Timestamp;
+
+use super::schedule::check_text;
+use super::visits::members;
+use super::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
+
+impl Opening {
+    pub(super) fn remove(&self, now: Timestamp, ticket: Ticket, reason: &str) -> Result<Decision, Refusal> {
+        let live = (!self.entry_of(&ticket)?.state.is_final()).then_some(ticket);
+        self.removal(now, live.into_iter(), None, reason)
+    }
+
+    /// Removes as many of a source's live tickets as one event can list. The caller repeats this for the rest.
+    pub(super) fn remove_source(
+        &self,
+        now: Timestamp,
+        source: Source,
+        signed_in: bool,
+        reason: &str,
+    ) -> Result<Decision, Refusal> {
+        self.queue.sources.get(&source).ok_or(Refusal::UnknownSource)?;
+        let live = self.queue.sources.tickets(&source, signed_in).filter(|at| !self.queue.entry(*at).state.is_final());
+        self.removal(now, live.map(|at| self.queue.ticket_at(at)), Some(source), reason)
+    }
+
+    fn removal(
+        &self,
+        now: Timestamp,
+        tickets: impl Iterator<Item = Ticket>,
+        source: Option<Source>,
+        reason: &str,
+    ) -> Result<Decision, Refusal> {
+        check_text("reason", reason)?;
+        let visits = as_many_as_fit(tickets.map(|ticket| self.removed_visit(ticket)), members);
+        if visits.is_empty() {
+            return Ok(Decision::Already);
+        }
+        Ok(Decision::Accepted(TicketsRemoved { at: now, visits, source, reason: reason.to_owned() }.into()))
+    }
+
+    fn removed_visit(&self, ticket: Ticket) -> EndedVisit {
+        let mut visit = self.ended_visit(ticket, TicketState::Spent);
+        let slow = self.slow_holds(&ticket).filter(|(_, hold)| hold.ticket == ticket);
+        visit.released.extend(slow.map(|(id, hold)| self.released(id, hold)));
+        visit
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    pub(super) fn tickets_removed(&mut self, event: &TicketsRemoved) -> Result<(), ApplyError> {
+        event.visits.iter().try_for_each(|visit| {
+            self.visit_ended(visit.ticket, visit.state, &visit.released)?;
+            self.queue.mark_removed(&visit.ticket)
+        })
+    }
+}
