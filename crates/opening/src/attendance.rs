@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use usher_events::event::{TicketState, VisitorJoined, VisitorWaitlisted, VisitorsReturned, VisitorsWentAway};
+use usher_events::event::{
+    TicketState, VisitorJoined, VisitorWaitlisted, VisitorsReturned, VisitorsWentAway,
+};
 use usher_events::ids::{Hash, Source, Ticket};
 use usher_events::policy::MAX_TICKETS_EVER;
 use usher_events::states::OpeningState;
@@ -32,7 +34,10 @@ pub struct Pseudonyms {
 impl Joiner {
     /// A person with a claim that names no group.
     pub fn person(subject: Hash) -> Self {
-        Self { groups: Some(Vec::new()), pseudonyms: Some(Pseudonyms { subject: Some(subject), source: None }) }
+        Self {
+            groups: Some(Vec::new()),
+            pseudonyms: Some(Pseudonyms { subject: Some(subject), source: None }),
+        }
     }
 }
 
@@ -51,12 +56,7 @@ impl Opening {
 
     /// Gets in line: into the lobby before the opening, then behind all
     /// others; or at once into the place that the same person has.
-    pub(super) fn join(
-        &self,
-        now: Timestamp,
-        ticket: Ticket,
-        joiner: &Joiner,
-    ) -> Result<Decision, Refusal> {
+    pub(super) fn join(&self, now: Timestamp, ticket: Ticket, joiner: &Joiner) -> Result<Decision, Refusal> {
         if ticket == Ticket::HOUSE {
             return Err(Refusal::invalid("ticket", "this ticket is reserved"));
         }
@@ -124,7 +124,9 @@ impl Opening {
     fn those_of(&self, indexes: &[u32], are: impl Fn(TicketState) -> bool) -> Result<Vec<Ticket>, Refusal> {
         // Each is named once, whoever noticed it twice.
         let indexes: BTreeSet<u32> = indexes.iter().copied().collect();
-        let is = |index: &u32| self.queue.state_at(*index).is_some_and(&are) && !self.queue.waitlist.contains(*index);
+        let is = |index: &u32| {
+            self.queue.state_at(*index).is_some_and(&are) && !self.queue.waitlist.contains(*index)
+        };
         let those = indexes.into_iter().filter(is).take(MAX_MEMBERS);
         let tickets: Vec<Ticket> = those.map(|index| self.queue.ticket_at(index)).collect();
         // Presence ends with the opening.

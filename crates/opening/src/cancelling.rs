@@ -66,7 +66,11 @@ impl Opening {
 
     pub(super) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
         let (showing, freed) = self.find_seats(&event.showing, &event.freed)?;
-        self.set_seats(showing, &freed, if event.blocked.is_some() { SeatState::Blocked } else { SeatState::Free });
+        self.set_seats(
+            showing,
+            &freed,
+            if event.blocked.is_some() { SeatState::Blocked } else { SeatState::Free },
+        );
         self.seats_cancelled(showing, &freed);
         let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
         booking.seats.retain(|seat| !freed.contains(seat));

@@ -279,7 +279,9 @@ impl Opening {
             Command::JoinWith { ticket, joiner } => self.join(now, *ticket, joiner),
             Command::JoinWaitlist { ticket } => self.join_waitlist(now, *ticket),
             Command::Remove { ticket, reason } => self.remove(now, *ticket, reason),
-            Command::RemoveSource { source, signed_in, reason } => self.remove_source(now, *source, *signed_in, reason),
+            Command::RemoveSource { source, signed_in, reason } => {
+                self.remove_source(now, *source, *signed_in, reason)
+            }
             Command::RuleSource { source, rule } => self.rule_source(now, *source, *rule),
             Command::Leave { ticket } => self.leave(now, *ticket),
             Command::Enter { ticket } => self.enter(now, *ticket),
@@ -317,7 +319,9 @@ impl Opening {
                 let payment = Paid { reference: payment_reference, seats: seats.as_deref(), amounts: paid };
                 self.confirm(now, &request.actor, *booking, *hold, &payment)
             }
-            Command::Cancel { booking, seat } => self.cancel(now, &request.actor, *booking, seat.as_ref(), None),
+            Command::Cancel { booking, seat } => {
+                self.cancel(now, &request.actor, *booking, seat.as_ref(), None)
+            }
             Command::CancelAndBlock { booking, seat, reason } => {
                 self.cancel(now, &request.actor, *booking, seat.as_ref(), Some(reason))
             }

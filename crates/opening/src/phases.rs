@@ -17,7 +17,8 @@ impl Opening {
         let due = self.policy.phases.split_first().filter(|(phase, _)| phase.starts_at <= now);
         let (phase, later) = due.ok_or(Refusal::NotDue)?;
         let max_seats = phase.max_seats.unwrap_or(self.policy.max_seats);
-        let patch = json!({"join": phase.join, "groups": phase.groups, "max_seats": max_seats, "phases": later});
+        let patch =
+            json!({"join": phase.join, "groups": phase.groups, "max_seats": max_seats, "phases": later});
         self.change_policy(now, &patch)
     }
 }

@@ -100,7 +100,9 @@ pub enum Refusal {
     KeyNeeded,
     #[error("the entry claim names none of the groups that may join now")]
     NotInGroup { retry_at: Option<Timestamp> },
-    #[error("this network address has reached its limit of queue tickets; join with an entry claim, or later")]
+    #[error(
+        "this network address has reached its limit of queue tickets; join with an entry claim, or later"
+    )]
     SourceLimit { max_tickets: u32, retry_at: Option<Timestamp> },
     #[error("the operator has blocked this network address; join with an entry claim")]
     SourceBlocked,

@@ -23,7 +23,11 @@ impl Opening {
         reason: &str,
     ) -> Result<Decision, Refusal> {
         self.queue.sources.get(&source).ok_or(Refusal::UnknownSource)?;
-        let live = self.queue.sources.tickets(&source, signed_in).filter(|at| !self.queue.entry(*at).state.is_final());
+        let live = self
+            .queue
+            .sources
+            .tickets(&source, signed_in)
+            .filter(|at| !self.queue.entry(*at).state.is_final());
         self.removal(now, live.map(|at| self.queue.ticket_at(at)), Some(source), reason)
     }
 

@@ -57,7 +57,19 @@ impl From<&Showing> for ShownAs {
             prices,
             ..
         } = showing.clone();
-        Self { showing, title, titles, starts_at, time_zone, cancelled, ends_at, venue, region, external_id, prices }
+        Self {
+            showing,
+            title,
+            titles,
+            starts_at,
+            time_zone,
+            cancelled,
+            ends_at,
+            venue,
+            region,
+            external_id,
+            prices,
+        }
     }
 }
 

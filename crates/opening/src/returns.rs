@@ -42,7 +42,8 @@ impl Opening {
         let hall = self.hall_of(*showing as usize).ok_or(Refusal::NotDue)?;
         // A partner who is inside already could otherwise poll until the seats are back.
         let inside = self.queue.leaving.last().map(|(leave_by, _)| *leave_by);
-        let admitted = self.queue.entering.last().map(|(enter_by, _)| enter_by.plus_s(self.policy.stay_for_s));
+        let admitted =
+            self.queue.entering.last().map(|(enter_by, _)| enter_by.plus_s(self.policy.stay_for_s));
         let from = [inside, admitted].into_iter().flatten().fold(now, Timestamp::max);
         let delay_ms = 1 + ((i64::from(within_s) * 1_000 * i64::from(random)) >> u32::BITS);
         let withheld = SeatsBlocked {
@@ -59,7 +60,9 @@ impl Opening {
     /// The next seats that go on sale by themselves, with the time and their showing.
     pub(super) fn next_seats(&self) -> Option<(&(Timestamp, u32), &Vec<u32>)> {
         match self.state {
-            OpeningState::Closed => self.returns.scheduled.iter().find_map(|key| self.opening_seats.get_key_value(key)),
+            OpeningState::Closed => {
+                self.returns.scheduled.iter().find_map(|key| self.opening_seats.get_key_value(key))
+            }
             _ => self.opening_seats.first_key_value(),
         }
     }

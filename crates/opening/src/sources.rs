@@ -132,7 +132,8 @@ impl Sources {
 impl Opening {
     /// Whether `source` may have one more ticket without a claim.
     pub(super) fn check_source(&self, source: &Source) -> Result<(), Refusal> {
-        let (Some(in_draw), Some(figures)) = (self.policy.max_per_source, self.queue.sources.get(source)) else {
+        let (Some(in_draw), Some(figures)) = (self.policy.max_per_source, self.queue.sources.get(source))
+        else {
             return Ok(());
         };
         let after_draw = self.policy.max_per_source_after_draw.unwrap_or(in_draw);
@@ -148,7 +149,12 @@ impl Opening {
         }
     }
 
-    pub(super) fn rule_source(&self, now: Timestamp, source: Source, rule: SourceRule) -> Result<Decision, Refusal> {
+    pub(super) fn rule_source(
+        &self,
+        now: Timestamp,
+        source: Source,
+        rule: SourceRule,
+    ) -> Result<Decision, Refusal> {
         if self.queue.sources.get(&source).ok_or(Refusal::UnknownSource)?.rule == rule {
             return Ok(Decision::Already);
         }
@@ -169,7 +175,8 @@ impl Opening {
                 }
             }
         }
-        let largest: Vec<usize> = smallest_first.into_sorted_vec().into_iter().map(|size| size.0.1.0).collect();
+        let largest: Vec<usize> =
+            smallest_first.into_sorted_vec().into_iter().map(|size| size.0.1.0).collect();
         let has_rule = |index: &usize| sources.figures[*index].rule != SourceRule::Limited;
         let ruled = (0..sources.figures.len()).filter(has_rule).filter(|index| !largest.contains(index));
 

@@ -102,7 +102,11 @@ impl Opening {
             return Err(Refusal::ClaimNeeded);
         }
         let Some(Pseudonyms { subject, source }) = joiner.pseudonyms else {
-            return if wants_subject || wants_source { Err(Refusal::KeyNeeded) } else { Ok(Pseudonyms::default()) };
+            return if wants_subject || wants_source {
+                Err(Refusal::KeyNeeded)
+            } else {
+                Ok(Pseudonyms::default())
+            };
         };
         if is_claim_needed && subject.is_none() {
             return Err(Refusal::ClaimNeeded);
@@ -121,7 +125,8 @@ impl Opening {
     /// Whether the person whose newest ticket has ended may join again although they had their turn.
     fn may_rejoin(&self, at: u32) -> bool {
         let ticket = self.queue.ticket_at(at);
-        let lost_showing = self.visitors.get(&self.first_ticket(&ticket)).is_some_and(|person| person.lost_showing);
+        let lost_showing =
+            self.visitors.get(&self.first_ticket(&ticket)).is_some_and(|person| person.lost_showing);
         let has_room = self.policy.rejoin && self.booked_seats(&ticket) < self.policy.max_seats;
         (lost_showing || has_room) && !self.queue.removed.contains(at)
     }
@@ -156,7 +161,9 @@ impl Opening {
         let may_rejoin = entry.state.is_final() && self.may_rejoin(place.at);
         let state = match entry.state {
             TicketState::Inside => return Err(Refusal::InsideElsewhere),
-            state @ (TicketState::Done | TicketState::Spent) if !may_rejoin => return Err(Refusal::AlreadyServed { state }),
+            state @ (TicketState::Done | TicketState::Spent) if !may_rejoin => {
+                return Err(Refusal::AlreadyServed { state });
+            }
             _ if place.tickets >= MAX_TICKETS => {
                 return Err(Refusal::TooManyTickets { max_tickets: MAX_TICKETS.into() });
             }

@@ -206,12 +206,17 @@ impl Opening {
                     seats: found.states.len(),
                 })
             }
-            Command::Join { ticket } | Command::JoinAs { ticket, .. } | Command::JoinWith { ticket, .. } | Command::JoinWaitlist { ticket } | Command::Remove { ticket, .. } | Command::Leave { ticket } => {
-                self.ticket_resource(ticket)
-            }
-            Command::RemoveSource { source, .. } | Command::RuleSource { source, .. } => {
-                self.queue.sources.get(source).map_or(Resource::Nothing {}, |figures| Resource::Source(*figures))
-            }
+            Command::Join { ticket }
+            | Command::JoinAs { ticket, .. }
+            | Command::JoinWith { ticket, .. }
+            | Command::JoinWaitlist { ticket }
+            | Command::Remove { ticket, .. }
+            | Command::Leave { ticket } => self.ticket_resource(ticket),
+            Command::RemoveSource { source, .. } | Command::RuleSource { source, .. } => self
+                .queue
+                .sources
+                .get(source)
+                .map_or(Resource::Nothing {}, |figures| Resource::Source(*figures)),
             Command::AskSources => self.source_report(),
             Command::Enter { ticket } | Command::LeaveWindow { ticket } => match self.queue.get(ticket) {
                 Some(entry) => {

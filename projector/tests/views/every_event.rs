@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use usher_events::event::*;
-use usher_events::ids::{ExtensionId, Hash, PaymentId, PlanName, Ticket};
+use usher_events::ids::{ExtensionId, Hash, PaymentId, PlanName, Source, Ticket};
 use usher_events::plan::{OpensAt, Showing};
 use usher_events::policy::Policy;
 use usher_projector::booking::postgres::PostgresBookings;
@@ -78,6 +78,14 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
         SeatsUnblocked { at: at(7), showing: evening(), seats: seats(&["C4"]), by_hand: true }.into(),
         joined(BEN, None),
         joined(CAT, None),
+        joined(visitor(9), None),
+        TicketsRemoved {
+            at: at(8),
+            visits: vec![EndedVisit { ticket: visitor(9), state: TicketState::Spent, released: Vec::new() }],
+            source: Some(Source([5; 8])),
+            reason: "script".to_owned(),
+        }
+        .into(),
         lobby_closed(&cohort),
         joined(ANN, Some(3)),
         drawn(&cohort).1,
@@ -86,6 +94,8 @@ pub(crate) fn every_event() -> (Vec<Fact>, Ticket) {
         OpeningResumed { at: at(64) }.into(),
         VisitorsWentAway { at: at(65), tickets: vec![BEN] }.into(),
         VisitorsReturned { at: at(66), tickets: vec![BEN] }.into(),
+        VisitorWaitlisted { at: at(66), ticket: BEN }.into(),
+        SourceRuled { at: at(66), source: Source([5; 8]), rule: SourceRule::Blocked }.into(),
         TicketMoved {
             at: at(67),
             from: CAT,

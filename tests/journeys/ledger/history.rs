@@ -18,19 +18,21 @@ const SHOWINGS: [&str; 3] = ["early", "late", "spare"];
 /// The change of a showing that ends every history, so that the last webhook is known.
 pub(super) const LAST_TITLE: &str = "The end";
 /// With how often each is tried.
-pub(super) const COMMANDS: [(&str, u32); 21] = [
+pub(super) const COMMANDS: [(&str, u32); 23] = [
     ("hold", 16),
     ("hold best", 3),
     ("hold for the house", 4),
     ("swap", 5),
     ("extend", 1),
     ("release", 3),
-    ("leave", 3),
+    ("leave", 2),
+    ("remove", 3),
     ("start payment", 5),
     ("end payment", 4),
     ("confirm", 22),
     ("cancel", 3),
-    ("cancel seat", 5),
+    ("cancel seat", 4),
+    ("cancel and block", 3),
     ("move", 7),
     ("check in", 4),
     ("undo check-in", 2),
@@ -305,7 +307,7 @@ impl History {
                 let refund = of_problem.filter(|_| self.rng.random_bool(0.4)).unwrap_or(of_booking);
                 self.send(MERCHANT_KEY, &format!("PUT /refunds/{refund}/payment"), Value::Null).await
             }
-            "cancel" | "cancel seat" | "move" | "check in" | "replace code" => {
+            "cancel" | "cancel seat" | "cancel and block" | "move" | "check in" | "replace code" => {
                 self.change_booking(command).await
             }
             _ => self.change_hold(command).await,
@@ -322,6 +324,10 @@ impl History {
                 return self
                     .send(&key, &format!("DELETE {}", self.holds[at].ticket.as_ref()?), Value::Null)
                     .await;
+            }
+            "remove" => {
+                let route = format!("DELETE {}?reason=script", self.holds[at].ticket.as_ref()?);
+                return self.staff(&route, Value::Null).await;
             }
             "swap" => {
                 let body = self.choice(json!({}));
@@ -363,6 +369,9 @@ impl History {
         self.bookings[at].0 = match command {
             "cancel" => self.send(key, &format!("DELETE {path}"), Value::Null).await?,
             "cancel seat" => self.send(key, &format!("DELETE {path}/seats/{seat}"), Value::Null).await?,
+            "cancel and block" => {
+                self.staff(&format!("DELETE {path}/seats/{seat}?block=broken"), Value::Null).await?
+            }
             "replace code" => self.staff(&format!("DELETE {path}/code"), Value::Null).await?,
             "move" => {
                 seats[0] = json!(self.seats(1)[0]);

@@ -51,7 +51,9 @@ pub(crate) fn check_showing(path: &str, showing: &Showing) -> Result<(), Refusal
             return Err(Refusal::invalid(field("ends_at"), "must be after `starts_at`"));
         }
     }
-    let mut places = [("venue", &showing.venue), ("region", &showing.region), ("external_id", &showing.external_id)].into_iter();
+    let mut places =
+        [("venue", &showing.venue), ("region", &showing.region), ("external_id", &showing.external_id)]
+            .into_iter();
     places.try_for_each(|(name, text)| text.as_ref().map_or(Ok(()), |text| check_text(&field(name), text)))
 }
 
@@ -183,7 +185,9 @@ pub(crate) fn check_policy(policy: &Policy) -> Result<(), Refusal> {
     }
     let phases = policy.phases.iter().enumerate();
     let phases = phases.map(|(i, phase)| (format!("policy.phases[{i}].groups"), phase.join, &phase.groups));
-    for (field, join, groups) in [("policy.groups".to_owned(), policy.join, &policy.groups)].into_iter().chain(phases) {
+    for (field, join, groups) in
+        [("policy.groups".to_owned(), policy.join, &policy.groups)].into_iter().chain(phases)
+    {
         if join != Join::Claim && !groups.is_empty() {
             return Err(Refusal::invalid(field, "requires `join` to be `claim`"));
         }

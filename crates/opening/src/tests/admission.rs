@@ -23,7 +23,7 @@ fn who_is_away_is_skipped_and_keeps_the_place() {
     let line = given(four_in_line()).and(went_away(at(1), &[ANN]));
     line.when(admit_next()).then(admitted(at(1), &[(BEN, 2), (CAT, 3)]));
     let back = line.and(admitted(at(2), &[(BEN, 2)])).and(returned(at(3), &[ANN]));
-    let next = VisitorsAdmitted { serving_number: 2, ..admission(admitted(at(3), &[(ANN, 1)])), waitlist: false };
+    let next = VisitorsAdmitted { serving_number: 2, ..admission(admitted(at(3), &[(ANN, 1)])) };
     back.when(admit_next()).then(next);
 }
 

@@ -44,7 +44,8 @@ fn lobby() -> Given {
 #[test]
 fn an_opening_for_claims_takes_nobody_without_one() {
     two_in_line().when(Command::Join { ticket: CAT }).then_refused(Refusal::ClaimNeeded);
-    let third = VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(Hash([3; 32])), source: None };
+    let third =
+        VisitorJoined { at: at(1), ticket: CAT, number: Some(3), subject: Some(Hash([3; 32])), source: None };
     two_in_line().when(join_as(CAT, Hash([3; 32]))).then(third);
 }
 

@@ -261,7 +261,9 @@ pub(super) fn admitted(now: Timestamp, who: &[(Ticket, u32)]) -> Event {
         enter_by: now.plus_s(120),
         serving_number: who.iter().map(|(_, number)| *number).max().unwrap(),
         next_admission_at: now,
-        admitted, waitlist: false }
+        admitted,
+        waitlist: false,
+    }
     .into()
 }
 
@@ -328,7 +330,9 @@ pub(super) fn cancelled(now: Timestamp, id: u8, ticket: Ticket, names: &[&str]) 
         freed: seats(names),
         remaining: vec![],
         fares: Default::default(),
-        unpaid: false, blocked: None }
+        unpaid: false,
+        blocked: None,
+    }
 }
 
 /// Hold `id` of `ticket` became booking `id`, paid with `p-1`.

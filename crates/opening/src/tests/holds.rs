@@ -339,7 +339,10 @@ fn seats_that_are_blocked_later_are_not_held_and_unblocked_ones_are() {
         at: at(2),
         showing: showing.clone(),
         seats: blocked.clone(),
-        reason: "broken".to_owned(), until: None, kept: Vec::new() };
+        reason: "broken".to_owned(),
+        until: None,
+        kept: Vec::new(),
+    };
     let inside = given(ann_inside()).and(block.into());
     inside.when(hold(1, ANN, &["A1"])).then_refused(taken(&[("A1", SeatProblem::Blocked)], Some(&["A2"])));
     let repaired = inside.and(SeatsUnblocked { by_hand: false, at: at(3), showing, seats: blocked }.into());

@@ -56,10 +56,15 @@ fn the_house_holds_its_seats_and_others_without_a_visit_and_without_a_limit() {
     assert_eq!((held.ticket, held.leave_by), (HOUSE, held.expires_at));
     // Before the opening opens, too.
     given([scheduled()]).when_by(desk(), hold(1, HOUSE, &["A2"])).event();
-    given(open())
-        .and(closed(at(9)))
-        .when_by(desk(), hold(1, HOUSE, &["A2"]))
-        .then_refused(Refusal::WrongState { state: crate::OpeningState::Closed });
+}
+
+#[test]
+fn the_box_office_sells_after_the_online_sale_has_closed() {
+    let mut over = given(open()).and(closed(at(9)));
+    over.done_by(desk(), hold(1, HOUSE, &["A2"]));
+    assert!(matches!(over.done_by(desk(), confirm(1, 1, "cash")), Event::BookingConfirmed(_)));
+    over.done_by(desk(), hold(2, HOUSE, &["A3"]));
+    assert!(matches!(over.at(at(309)).timers()[..], [Event::HoldsExpired(_)]));
 }
 
 #[test]

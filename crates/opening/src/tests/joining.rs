@@ -15,7 +15,13 @@ fn join(ticket: usher_events::ids::Ticket) -> Command {
 #[test]
 fn who_joins_before_the_opening_is_in_the_lobby_without_a_number() {
     let lobby = given([scheduled(), in_lobby(ANN)]).at(at(-30));
-    lobby.when(join(BEN)).then(VisitorJoined { at: at(-30), ticket: BEN, number: None, subject: None, source: None });
+    lobby.when(join(BEN)).then(VisitorJoined {
+        at: at(-30),
+        ticket: BEN,
+        number: None,
+        subject: None,
+        source: None,
+    });
     assert_eq!(lobby.ticket(ANN), (TicketState::Lobby, None));
 }
 
@@ -25,12 +31,19 @@ fn who_joins_after_the_lobby_closed_is_numbered_behind_all_of_it() {
     let third = VisitorJoined { at: at(0), ticket: CAT, number: Some(3), subject: None, source: None };
     drawing.when(join(CAT)).then(third.clone());
     let drawing = drawing.and(third.into());
-    drawing.when(join(DAN)).then(VisitorJoined { at: at(0), ticket: DAN, number: Some(4), subject: None, source: None });
+    drawing.when(join(DAN)).then(VisitorJoined {
+        at: at(0),
+        ticket: DAN,
+        number: Some(4),
+        subject: None,
+        source: None,
+    });
 }
 
 #[test]
 fn who_joins_an_open_or_paused_opening_is_last_in_line() {
-    let fifth = |now| VisitorJoined { at: now, ticket: visitor(5), number: Some(5), subject: None, source: None };
+    let fifth =
+        |now| VisitorJoined { at: now, ticket: visitor(5), number: Some(5), subject: None, source: None };
     given(four_in_line()).at(at(1)).when(join(visitor(5))).then(fifth(at(1)));
     given(four_in_line()).and(paused(at(2))).when(join(visitor(5))).then(fifth(at(2)));
 }
@@ -42,7 +55,9 @@ fn numbers_of_those_who_left_are_not_given_again() {
         at: at(1),
         ticket: visitor(5),
         number: Some(5),
-        subject: None, source: None });
+        subject: None,
+        source: None,
+    });
 }
 
 #[test]

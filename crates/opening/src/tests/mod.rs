@@ -14,14 +14,17 @@ mod house;
 mod ids;
 mod joining;
 mod left;
+mod phases;
 mod places;
 mod presence;
 mod rate;
+mod returns;
 mod schedule;
 mod settlement;
 mod shares;
 mod showings;
 mod slow_payments;
+mod sources;
 mod staff;
 mod states;
 mod swapping;
@@ -232,6 +235,8 @@ fn usual_actor(command: &Command) -> Actor {
     match command {
         Command::Join { ticket }
         | Command::JoinAs { ticket, .. }
+        | Command::JoinWith { ticket, .. }
+        | Command::JoinWaitlist { ticket }
         | Command::Leave { ticket }
         | Command::Enter { ticket }
         | Command::LeaveWindow { ticket }

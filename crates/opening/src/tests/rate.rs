@@ -95,7 +95,9 @@ fn a_faster_rate_counts_at_once() {
 fn who_joins_an_idle_opening_does_not_wait_for_a_tick() {
     let mut idle = given(open()).and(joined(ANN, 1));
     idle.timers();
-    let later = idle.and(VisitorJoined { at: ms(5_001), ticket: BEN, number: Some(2), subject: None, source: None }.into());
+    let later = idle.and(
+        VisitorJoined { at: ms(5_001), ticket: BEN, number: Some(2), subject: None, source: None }.into(),
+    );
     assert!(later.opening.due(ms(5_001)).is_some());
 }
 

@@ -247,7 +247,7 @@ fn a_cancelled_bookings_seats_are_free_again() {
 #[test]
 fn one_seat_of_a_booking_may_be_cancelled_and_the_others_stay_booked() {
     let mut done = ann_holds().and(booked(at(3), 1, ANN, &["A1", "A2"]).into());
-    let first = BookingCancelled { remaining: seats(&["A2"]), ..cancelled(at(3), 1, ANN, &["A1"]), blocked: None };
+    let first = BookingCancelled { remaining: seats(&["A2"]), ..cancelled(at(3), 1, ANN, &["A1"]) };
     done.when(cancel_seat(1, "A1")).then(first.clone());
     done.happened(first.into());
     done.when(cancel_seat(1, "A1")).then_repeated();

@@ -88,8 +88,9 @@ fn the_house_has_no_share() {
 /// Kim, by a claim, lets four seats run out with Ann's ticket, leaves, and is
 /// inside again with Ben's.
 fn kim_comes_again() -> Given {
-    let joined =
-        |ticket, number| VisitorJoined { at: at(0), ticket, number: Some(number), subject: Some(KIM), source: None }.into();
+    let joined = |ticket, number| {
+        VisitorJoined { at: at(0), ticket, number: Some(number), subject: Some(KIM), source: None }.into()
+    };
     let mut events = open_with(Policy { join: Join::Claim, ..policy() });
     events.extend([joined(ANN, 1), admitted(at(1), &[(ANN, 1)]), entered(ANN, at(1))]);
     events.extend([held(at(2), 1, ANN, &ROW), expired(at(302), 1, ANN, &ROW)]);

@@ -25,7 +25,15 @@ fn unblock(names: &[&str]) -> Command {
 
 fn blocked(names: &[&str]) -> Event {
     let reason = "a camera".to_owned();
-    SeatsBlocked { at: at(2), showing: showing_id(EVENING), seats: seats(names), reason, until: None, kept: Vec::new() }.into()
+    SeatsBlocked {
+        at: at(2),
+        showing: showing_id(EVENING),
+        seats: seats(names),
+        reason,
+        until: None,
+        kept: Vec::new(),
+    }
+    .into()
 }
 
 #[test]
