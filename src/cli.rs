@@ -35,11 +35,7 @@ pub(crate) struct Cli {
 #[derive(Debug, Subcommand)]
 enum Role {
     /// Run all roles in one process, with an embedded log and in-memory views.
-    Serve {
-        /// Add a sample opening that opens in 30 seconds.
-        #[arg(long)]
-        sample: bool,
-    },
+    Serve(roles::serve::Options),
     /// Run the command role: process commands and append events to Kafka.
     Command {
         /// Add a sample opening that opens in 30 seconds, once this instance owns all partitions.
@@ -200,7 +196,7 @@ impl Cli {
             return fail(&format!("settings: trace.filter: {error}"));
         }
         let runtime = match self.role {
-            Role::Serve { .. } => cores::runtime_kept_apart(),
+            Role::Serve(_) => cores::runtime_kept_apart(),
             _ => cores::runtime(),
         };
         let runtime = match runtime {
@@ -242,7 +238,7 @@ impl Cli {
 async fn run_role(role: Role, config: Config) -> Result<(), RoleError> {
     let shutdown = Shutdown::on_signal(Duration::from_secs(config.http.shutdown_delay_s))?;
     match role {
-        Role::Serve { sample } => roles::serve::run(config, sample, shutdown).await,
+        Role::Serve(options) => roles::serve::run(config, options, shutdown).await,
         #[cfg(feature = "servers")]
         Role::Command { sample } => roles::command::run(config, sample, shutdown).await,
         #[cfg(feature = "servers")]

@@ -7,6 +7,7 @@
 mod beacons;
 mod cli;
 mod cores;
+mod demo;
 mod logging;
 mod pages;
 mod roles;

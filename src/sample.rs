@@ -55,14 +55,20 @@ const PITCH: u32 = 25;
 
 /// The body of `PUT /v1/openings/{opening}` for the sample, as of `now`.
 pub(crate) fn sample_opening(now: Timestamp) -> Value {
+    sample_on_sale_for(now, OPEN_FOR_S)
+}
+
+/// The sample with a sale of another length. Its showings start 20 hours after the sale closes.
+pub(crate) fn sample_on_sale_for(now: Timestamp, open_for_s: u32) -> Value {
     let opens_at = now.plus_s(OPENS_IN_S);
+    let closes_at = opens_at.plus_s(open_for_s);
     let mut plans = serde_json::Map::new();
     let mut details = serde_json::Map::new();
     let mut showings = Vec::new();
     for (i, hall) in (0u32..).zip(&HALLS) {
         plans.insert(hall.name.to_owned(), seating(hall));
         details.insert(hall.name.to_owned(), hall_details(hall));
-        let starts_at = opens_at.plus_s(24 * 3600 + i * 1800);
+        let starts_at = closes_at.plus_s(20 * 3600 + i * 1800);
         showings.push(json!({
             "showing": format!("{}-evening", hall.name),
             "title": hall.title,
@@ -75,7 +81,7 @@ pub(crate) fn sample_opening(now: Timestamp) -> Value {
         "title": "Northern Lights: the concert film",
         "titles": {"ko": "노던 라이츠: 콘서트 필름"},
         "opens_at": opens_at.to_rfc3339(),
-        "closes_at": opens_at.plus_s(OPEN_FOR_S).to_rfc3339(),
+        "closes_at": closes_at.to_rfc3339(),
         "policy": {
             "capacity": 200, "max_seats": 4, "payment": "none", "booking_names_seats": true, "sold_until_s": 0,
             "only_while_seats_last": true, "cancel_until_s": 3_600,

@@ -8,6 +8,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures::future::OptionFuture;
 use secrecy::{ExposeSecret, SecretString};
 use tracing::{info, warn};
 use usher_backup::inventory::{DRAW_KEY, LOG, OPERATOR_HASH, PASS_KEY, RECEIPT_KEY};
@@ -42,13 +43,24 @@ use super::health::{self, Ownerless};
 use super::staff::Staff;
 use super::webhooks::Webhooks;
 use super::{parts, subjects};
+use crate::demo::Demo;
 use crate::{logging, sample};
 
 /// How often to look whether all is read.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
+#[derive(Debug, clap::Args)]
+pub(crate) struct Options {
+    /// Add a sample opening that opens in 30 seconds.
+    #[arg(long)]
+    sample: bool,
+    /// Run a demo opening in which simulated visitors queue and buy, and you can join them at any time.
+    #[arg(long)]
+    demo: bool,
+}
+
 /// Runs until told to stop.
-pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Result<(), RoleError> {
+pub(crate) async fn run(config: Config, options: Options, shutdown: Shutdown) -> Result<(), RoleError> {
     let stop = shutdown.stop.clone();
     let partitions = config.log.partitions;
     let dir = config.data.dir.clone();
@@ -74,7 +86,8 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let keys = keys(&config, &dir)?;
     let webhooks = Webhooks::in_directory(&config, &dir)?;
 
-    let address = parts::advertised(&config, listener.local_addr()?);
+    let listening = listener.local_addr()?;
+    let address = parts::advertised(&config, listening);
     let writer_config = parts::writer_config(&config, address, Arc::clone(&draw_keys));
     let format = Arc::clone(&writer_config.format);
     let writers = WriterThreads::start(writer_config, Arc::clone(&log))?;
@@ -123,6 +136,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let views = QueryState::new(readers, announcer, keys, query_config, stop.clone());
     let (queries, of_queries) = usher_query::router(views);
     openapi.merge(of_queries);
+    let demo = options.demo.then(|| Demo::new(&state, queries.clone(), listening, &dir));
 
     let start = Start { readiness: Readiness::default(), gate: Gate::new(false) };
     parts::tell_of_proxies(&state.join_rates, start.readiness.clone());
@@ -131,6 +145,10 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     let (of_staff, described) = staff.router(&config, &surroundings, &stop).await?;
     usher_http::openapi::merge(&mut openapi, described);
     let routes = commands.merge(queries).merge(of_staff).merge(crate::pages::router(&config.pages));
+    let routes = match &demo {
+        Some(demo) => demo.watch(routes),
+        None => routes,
+    };
     capabilities::log_disabled(Service::Serve, &config);
     let serving = listener::serve(&config, listener, routes, openapi, surroundings, shutdown);
     let minding = async {
@@ -144,7 +162,7 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
             !ownerless.wait() && projections.caught_up()
         };
         let minded = tokio::select! {
-            Err(error) = start.mind(look, &registrar, &state, sample) => Err(error),
+            Err(error) = start.mind(look, &registrar, &state, options.sample, demo.as_ref()) => Err(error),
             fault = file.failed() => Err(RoleError::Other(format!("the log's storage failed: {fault}"))),
             () = stop.cancelled() => Ok(()),
         };
@@ -190,13 +208,14 @@ struct Start {
 
 impl Start {
     /// Waits until `look` says that all is read, but for what cannot be, adds
-    /// the sample if it is wanted, and opens; then goes on looking.
+    /// the sample and the demo if they are wanted, and opens; then goes on looking.
     async fn mind(
         &self,
         look: impl Fn() -> bool,
         registrar: &Registrar,
         state: &CommandState,
         sample: bool,
+        demo: Option<&Demo>,
     ) -> Result<Infallible, RoleError> {
         while !look() {
             tokio::time::sleep(LOOK_EVERY).await;
@@ -209,12 +228,22 @@ impl Start {
         if sample {
             sample::add(state).await.map_err(RoleError::Other)?;
         }
+        let demo = match demo {
+            Some(demo) => Some(demo.run(demo.opening().await?)),
+            None => None,
+        };
         self.gate.open();
         self.readiness.set("log", Ok(()));
         info!("ready");
-        loop {
-            tokio::time::sleep(health::LOOK_EVERY).await;
-            look();
+        let looking = async {
+            loop {
+                tokio::time::sleep(health::LOOK_EVERY).await;
+                look();
+            }
+        };
+        tokio::select! {
+            never = looking => never,
+            Some(never) = OptionFuture::from(demo) => Ok(never),
         }
     }
 }

@@ -206,6 +206,19 @@ struct Seat<'a> {
     state: std::borrow::Cow<'a, str>,
 }
 
+/// How full a hall is. Blocked seats do not count.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Occupancy {
+    pub(super) free: usize,
+    pub(super) total: usize,
+}
+
+pub(super) fn occupancy(map: &[u8]) -> Result<Occupancy, serde_json::Error> {
+    let SeatMap { seats } = serde_json::from_slice(map)?;
+    let count = |state| seats.iter().filter(|seat| seat.state == state).count();
+    Ok(Occupancy { free: count("free"), total: seats.len() - count("blocked") })
+}
+
 /// The free seats that this visitor likes; none when there are too few.
 pub(super) fn choose(map: &[u8], choice: Choice) -> Result<Vec<Box<str>>, serde_json::Error> {
     let map: SeatMap<'_> = serde_json::from_slice(map)?;

@@ -1,11 +1,12 @@
 //! `usher rehearse`: plays a whole opening the night before, and judges it
-//! from the log.
+//! from the log. [`demo`] has the same visitors queue beside real people.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod address;
 mod ask;
 mod crowd;
+pub mod demo;
 pub mod draft;
 mod host;
 mod ledger;

@@ -17,13 +17,13 @@ use super::address::Address;
 use super::ask::{Ask, Lost, Outcome, Said, choose};
 
 /// How long an answer may take; our page waits as long.
-const TIMEOUT: Duration = Duration::from_secs(15);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(15);
 /// How long connecting may take.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// When a connection is cut on purpose.
 const CUT_AFTER: Duration = Duration::from_millis(2);
 /// The largest answer that is read.
-const LARGEST: usize = 32 * 1024 * 1024;
+pub(super) const LARGEST: usize = 32 * 1024 * 1024;
 
 /// A request of a visitor; `None` is the one who watches.
 #[derive(Debug)]
@@ -183,23 +183,9 @@ async fn exchange(open: &mut Option<Connection>, address: &Address, ask: Ask) ->
         Some(connection) => connection,
         None => open.insert(connect(address).await?),
     };
-    let Ask { kind: _, method, path, authorization, idempotency_key, body, cut, choice, whole } = ask;
-    let mut request = Request::new(Full::new(Bytes::from(body.unwrap_or_default())));
-    *request.method_mut() = method;
-    *request.uri_mut() = path.parse().map_err(|_| Lost::Broken)?;
-    let headers = request.headers_mut();
-    headers.insert(header::HOST, address.host_header.clone());
-    if !hyper::body::Body::is_end_stream(request.body()) {
-        request
-            .headers_mut()
-            .insert(header::CONTENT_TYPE, header::HeaderValue::from_static("application/json"));
-    }
-    if let Some(authorization) = authorization {
-        request.headers_mut().insert(header::AUTHORIZATION, authorization);
-    }
-    if let Some(id) = idempotency_key.and_then(|id| header::HeaderValue::from_str(&id.to_string()).ok()) {
-        request.headers_mut().insert("idempotency-key", id);
-    }
+    let Ask { cut, choice, whole, .. } = ask;
+    let mut request = request(ask)?;
+    request.headers_mut().insert(header::HOST, address.host_header.clone());
     let answering = connection.send_request(request);
     if cut {
         drop(tokio::time::timeout(CUT_AFTER, answering).await);
@@ -213,13 +199,32 @@ async fn exchange(open: &mut Option<Connection>, address: &Address, ask: Ask) ->
     Ok(understand(&head, body, choice, whole))
 }
 
+pub(super) fn request(ask: Ask) -> Result<Request<Full<Bytes>>, Lost> {
+    let Ask { method, path, authorization, idempotency_key, body, .. } = ask;
+    let mut request = Request::new(Full::new(Bytes::from(body.unwrap_or_default())));
+    *request.method_mut() = method;
+    *request.uri_mut() = path.parse().map_err(|_| Lost::Broken)?;
+    if !hyper::body::Body::is_end_stream(request.body()) {
+        request
+            .headers_mut()
+            .insert(header::CONTENT_TYPE, header::HeaderValue::from_static("application/json"));
+    }
+    if let Some(authorization) = authorization {
+        request.headers_mut().insert(header::AUTHORIZATION, authorization);
+    }
+    if let Some(id) = idempotency_key.and_then(|id| header::HeaderValue::from_str(&id.to_string()).ok()) {
+        request.headers_mut().insert("idempotency-key", id);
+    }
+    Ok(request)
+}
+
 async fn read(response: Response<Incoming>) -> Result<(hyper::http::response::Parts, Bytes), Lost> {
     let (head, body) = response.into_parts();
     let body = http_body_util::Limited::new(body, LARGEST).collect().await.map_err(|_| Lost::Broken)?;
     Ok((head, body.to_bytes()))
 }
 
-fn understand(
+pub(super) fn understand(
     head: &hyper::http::response::Parts,
     body: Bytes,
     choice: Option<super::ask::Choice>,

@@ -134,13 +134,41 @@ impl Plan {
             chooses_ms,
             pays_ms,
             extends: dice.chance(5.0),
-            // Mostly in pairs.
-            seats: options.max_seats().min([1, 2, 2, 2, 3, 4][usize::try_from(dice.below(6)).unwrap_or(0)]),
-            showing: u32::try_from(dice.below(u64::from(u32::MAX))).unwrap_or(0),
+            seats: options.max_seats().min(party_size(&mut dice)),
+            showing: first_showing(&mut dice),
             ending,
         };
         (plan, dice)
     }
+
+    /// The plan of a demo's visitor, who joins at once and never keeps a slot unused.
+    pub(super) fn for_demo(dice: &mut Dice) -> Self {
+        Self {
+            arrives_ms: 0,
+            listens: false,
+            reloads_ms: None,
+            away: None,
+            leaves_ms: dice.chance(5.0).then(|| dice.between(3_000, 30_000)),
+            no_show: false,
+            no_show_back_ms: None,
+            hesitates_ms: dice.between(300, 2_000),
+            chooses_ms: dice.about(4_000),
+            pays_ms: dice.about(8_000),
+            extends: false,
+            seats: party_size(dice),
+            showing: first_showing(dice),
+            ending: if dice.chance(25.0) { Ending::Releases } else { Ending::Pays },
+        }
+    }
+}
+
+/// Mostly pairs.
+fn party_size(dice: &mut Dice) -> u8 {
+    [1, 2, 2, 2, 3, 4][usize::try_from(dice.below(6)).unwrap_or(0)]
+}
+
+fn first_showing(dice: &mut Dice) -> u32 {
+    u32::try_from(dice.below(u64::from(u32::MAX))).unwrap_or(0)
 }
 
 /// A wave that swells until the opening opens, in the middle of it, and ebbs

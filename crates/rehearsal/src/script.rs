@@ -19,10 +19,12 @@ pub(super) struct Script {
     /// New for each rehearsal: with the seed alone nobody could take a
     /// visitor's place in an opening that others see.
     salt: [u8; 32],
-    showings: Vec<String>,
+    pub(super) showings: Vec<String>,
     /// Confirms bookings; none: visitors do.
     merchant: Option<HeaderValue>,
     cut: f64,
+    /// How payment references begin.
+    payer: &'static str,
 }
 
 impl Script {
@@ -33,7 +35,12 @@ impl Script {
         cut: f64,
     ) -> Self {
         let merchant = merchant.and_then(|key| bearer(key.expose_secret()));
-        Self { opening, salt: rand::random(), showings, merchant, cut }
+        Self { opening, salt: rand::random(), showings, merchant, cut, payer: "rehearsal" }
+    }
+
+    /// The same, with payment references that begin with `payer`.
+    pub(super) fn paying_as(self, payer: &'static str) -> Self {
+        Self { payer, ..self }
     }
 
     fn derived(&self, visitor: u32, what: &str) -> [u8; 32] {
@@ -100,7 +107,7 @@ impl Script {
             }
             Kind::Release => (Method::DELETE, format!("/holds/{}", self.hold(who))),
             Kind::Booking => {
-                let paid = format!("rehearsal-{who}");
+                let paid = format!("{}-{who}", self.payer);
                 body = Some(json!({"hold": self.hold(who), "payment_reference": paid}));
                 (Method::PUT, format!("/bookings/{}", self.booking(who)))
             }
@@ -111,7 +118,7 @@ impl Script {
             (Kind::Booking, Some(merchant)) => Some(merchant.clone()),
             (Kind::Join, _) => None,
             (kind, _) if kind.is_query() => None,
-            _ => bearer(&URL_SAFE_NO_PAD.encode(self.derived(who, "secret"))),
+            _ => self.secret(who),
         };
         let choice =
             (kind == Kind::SeatMap).then(|| Choice { part: visitor.dice.roll(), count: visitor.wants() });
@@ -119,7 +126,18 @@ impl Script {
         Ask { authorization, body, choice, cut, ..plain(kind, method, path) }
     }
 
-    fn showing(&self, visitor: &Visitor) -> &str {
+    /// A visitor's request to cancel their booking.
+    pub(super) fn cancel(&self, visitor: u32) -> Ask {
+        let path = format!("/v1/openings/{}/bookings/{}", self.opening, self.booking(visitor));
+        Ask { authorization: self.secret(visitor), ..plain(Kind::Release, Method::DELETE, path) }
+    }
+
+    fn secret(&self, visitor: u32) -> Option<HeaderValue> {
+        bearer(&URL_SAFE_NO_PAD.encode(self.derived(visitor, "secret")))
+    }
+
+    /// The showing that the visitor is looking at.
+    pub(super) fn showing(&self, visitor: &Visitor) -> &str {
         let count = u32::try_from(self.showings.len()).unwrap_or(u32::MAX);
         self.showings.get(visitor.showing(count) as usize).map_or("", String::as_str)
     }

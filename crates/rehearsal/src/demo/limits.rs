@@ -1,0 +1,140 @@
+//! The limits that keep the demo usable for a person who arrives at any time. Pure.
+
+use std::time::Duration;
+
+use serde::Deserialize;
+use usher_events::states::OpeningState;
+
+use crate::ask::Occupancy;
+use crate::plan::Dice;
+use crate::tally::Gauges;
+
+/// The admission rate for which the crowd is sized.
+pub const ADMISSIONS_PER_MINUTE: u32 = 180;
+/// The longest queue: 20 seconds of admissions.
+const MAX_QUEUE: u32 = ADMISSIONS_PER_MINUTE / 3;
+/// Below the capacity of 200, so that a person never waits for a slot, even while the visitors of
+/// an earlier process time out.
+const MAX_PRESENT: u32 = 180;
+/// Bounds the opening's log and memory, across restarts.
+const MAX_TICKETS_EVER: u32 = 20_000;
+/// How long visitors keep arriving after a person's last action. The log only grows, so an
+/// unattended demo must not write to it.
+const ARRIVALS_LAST: Duration = Duration::from_secs(300);
+/// The crowd never leaves fewer free seats in a hall.
+const MIN_FREE_PERCENT: usize = 30;
+/// With fewer free seats, earlier buyers cancel, so that sales go on.
+const CANCEL_BELOW_FREE_PERCENT: usize = 40;
+
+/// The part of an opening's status that the demo reads.
+#[derive(Debug, Deserialize)]
+pub struct Status {
+    /// The opening's title.
+    pub title: String,
+    state: OpeningState,
+    sold_out: bool,
+    showings: Vec<Showing>,
+    #[serde(flatten)]
+    tickets: Gauges,
+}
+
+#[derive(Debug, Deserialize)]
+struct Showing {
+    showing: String,
+}
+
+impl Status {
+    pub(super) fn parse(body: &[u8]) -> Option<Self> {
+        serde_json::from_slice(body).ok()
+    }
+
+    /// Whether a person can still join and find a seat.
+    pub fn is_on_sale(&self) -> bool {
+        !self.sold_out && !matches!(self.state, OpeningState::Draining | OpeningState::Closed)
+    }
+
+    /// Whether the crowd has nothing left to do. A draining opening first serves its queue.
+    pub(super) fn is_over(&self) -> bool {
+        !self.is_on_sale() && (self.state != OpeningState::Draining || self.sold_out || self.present() == 0)
+    }
+
+    pub(super) fn showings(&self) -> Vec<String> {
+        self.showings.iter().map(|showing| showing.showing.clone()).collect()
+    }
+
+    fn queue(&self) -> u32 {
+        self.tickets.lobby + self.tickets.waiting
+    }
+
+    fn present(&self) -> u32 {
+        self.queue() + self.tickets.admitted + self.tickets.inside
+    }
+}
+
+/// How many visitors join in this second, if no person has done anything for `idle`.
+pub(super) fn arrivals(status: &Status, idle: Duration, dice: &mut Dice) -> u64 {
+    if idle > ARRIVALS_LAST || !status.is_on_sale() {
+        return 0;
+    }
+    let Gauges { away, done, left, spent, .. } = status.tickets;
+    let ever = status.present() + away + done + left + spent;
+    let room = MAX_QUEUE
+        .saturating_sub(status.queue())
+        .min(MAX_PRESENT.saturating_sub(status.present()))
+        .min(MAX_TICKETS_EVER.saturating_sub(ever));
+    // After a rest, the queue is back by the time the person who ended it has pressed the button.
+    let is_rush = status.state != OpeningState::Scheduled && status.queue() < MAX_QUEUE * 2 / 3;
+    let wanted = if is_rush { dice.between(10, 20) } else { dice.between(1, 5) };
+    wanted.min(room.into())
+}
+
+/// Whether a simulated visitor may hold `seats` more in a hall.
+pub(super) fn may_take(hall: Occupancy, seats: usize) -> bool {
+    hall.free.saturating_sub(seats) * 100 >= hall.total * MIN_FREE_PERCENT
+}
+
+/// Whether a simulated buyer should cancel.
+pub(super) fn needs_cancellation(hall: Occupancy) -> bool {
+    hall.free * 100 < hall.total * CANCEL_BELOW_FREE_PERCENT
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn status(state: OpeningState, tickets: Gauges) -> Status {
+        Status { title: String::new(), state, sold_out: false, showings: Vec::new(), tickets }
+    }
+
+    #[test]
+    fn arrivals_stop_at_every_limit() {
+        use OpeningState::{Draining, Open, Scheduled};
+        let none = Gauges::default();
+        for (state, tickets, idle_s, expected) in [
+            (Scheduled, none, 0, 1..=5),
+            (Scheduled, Gauges { lobby: 59, ..none }, 0, 1..=1),
+            (Open, none, 300, 10..=20),
+            (Open, none, 301, 0..=0),
+            (Open, Gauges { waiting: 5_000, ..none }, 0, 0..=0),
+            (Open, Gauges { admitted: 100, inside: 78, ..none }, 0, 2..=2),
+            (Open, Gauges { done: 10_000, left: 5_000, spent: 4_000, away: 997, ..none }, 0, 3..=3),
+            (Draining, none, 0, 0..=0),
+        ] {
+            for seed in 0..50 {
+                let count =
+                    arrivals(&status(state, tickets), Duration::from_secs(idle_s), &mut Dice::new(seed, 0));
+                assert!(expected.contains(&count), "{count} for {state:?}, {tickets:?}, idle for {idle_s} s");
+            }
+        }
+    }
+
+    #[test]
+    fn a_draining_opening_is_over_once_its_queue_is_served() {
+        let draining =
+            |waiting| status(OpeningState::Draining, Gauges { waiting, away: 1, ..Gauges::default() });
+        assert!(!draining(1).is_over());
+        assert!(draining(0).is_over());
+        assert!(Status { sold_out: true, ..draining(1) }.is_over());
+        assert!(!status(OpeningState::Paused, Gauges::default()).is_over());
+    }
+}

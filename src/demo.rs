@@ -1,0 +1,148 @@
+//! `serve --demo`: the sample opening with a simulated crowd.
+
+use std::convert::Infallible;
+use std::net::{Ipv4Addr, SocketAddr};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use axum::extract::Request;
+use axum::http::Method;
+use serde_json::{Value, json};
+use tracing::warn;
+use usher_backup::inventory::OPERATOR_HASH;
+use usher_command::http::{CommandState, JoinRateLimits, schedule_as};
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use usher_rehearsal::demo::{self, ADMISSIONS_PER_MINUTE, Audience, Client};
+use usher_runtime::{RoleError, failed};
+use usher_text::terminal::say;
+
+use crate::sample;
+
+/// Labels the opening wherever its title appears, and tells it from an operator's own `demo`.
+const LABEL: &str = "(demo with simulated visitors)";
+const OPEN_FOR_S: u32 = 30 * 24 * 3600;
+const MAX_OPENINGS: u32 = 1_000;
+const RETRY_AFTER: Duration = Duration::from_secs(10);
+
+/// Keeps one demo opening on sale, and its crowd going.
+pub(crate) struct Demo {
+    state: CommandState,
+    client: Client,
+    audience: Audience,
+    listening: SocketAddr,
+    data: PathBuf,
+}
+
+impl Demo {
+    pub(crate) fn new(state: &CommandState, queries: Router, listening: SocketAddr, data: &Path) -> Self {
+        // With command routes of its own, the crowd counts towards no rate limit of real visitors.
+        let state = CommandState { join_rates: Arc::new(JoinRateLimits::unlimited()), ..state.clone() };
+        let (commands, _) = usher_command::http::router(state.clone(), None);
+        let client = Client::new(commands.merge(queries));
+        Self { state, client, audience: Audience::default(), listening, data: data.to_owned() }
+    }
+
+    /// Makes the public `routes` wake the crowd.
+    pub(crate) fn watch(&self, routes: Router) -> Router {
+        let audience = self.audience.clone();
+        routes.layer(axum::middleware::map_request(move |request: Request| {
+            if is_activity(request.method(), request.uri().path()) {
+                audience.note_activity();
+            }
+            std::future::ready(request)
+        }))
+    }
+
+    /// The demo opening that is still on sale, or else a new one under the first free id.
+    pub(crate) async fn opening(&self) -> Result<OpeningId, RoleError> {
+        let body = demo_opening(Timestamp::now());
+        for number in 1..=MAX_OPENINGS {
+            let id = if number == 1 { "demo".to_owned() } else { format!("demo-{number}") };
+            let opening = OpeningId::new(&id).map_err(failed)?;
+            let scheduled = schedule_as("demo", &self.state, &opening, &body).await;
+            if scheduled.map_err(|problem| failed(format!("cannot schedule `{id}`: {problem:?}")))? {
+                return Ok(opening);
+            }
+            let status = self.client.status(&opening).await;
+            if status.is_some_and(|status| status.title.contains(LABEL) && status.is_on_sale()) {
+                return Ok(opening);
+            }
+        }
+        Err(failed("all ids for demo openings are taken: set another data.dir (USHER_DATA__DIR)"))
+    }
+
+    /// Plays `opening`, and a new one whenever the last is over.
+    pub(crate) async fn run(&self, mut opening: OpeningId) -> Infallible {
+        loop {
+            say(&self.instructions(&opening));
+            demo::play(&self.client, &opening, &self.audience).await;
+            opening = loop {
+                match self.opening().await {
+                    Ok(next) => break next,
+                    Err(error) => warn!(%error, "the demo has no opening; retrying"),
+                }
+                tokio::time::sleep(RETRY_AFTER).await;
+            };
+        }
+    }
+
+    fn instructions(&self, opening: &OpeningId) -> String {
+        let mut address = self.listening;
+        if address.ip().is_unspecified() {
+            address.set_ip(Ipv4Addr::LOCALHOST.into());
+        }
+        // Absolute paths, because another terminal has another directory and none of the settings.
+        let program = quoted(&std::env::current_exe().unwrap_or_else(|_| "usher".into()));
+        let data = std::path::absolute(&self.data).unwrap_or_else(|_| self.data.clone());
+        let key_hash = data.join(OPERATOR_HASH);
+        let lost_key = match key_hash.exists() {
+            true => format!(
+                "The console's key was printed on the first start. For a new one, delete {} and restart.\n",
+                quoted(&key_hash)
+            ),
+            false => String::new(),
+        };
+        let data = quoted(&data);
+        format!(
+            "\nThe demo is running. Everyone in it but you is simulated.\n\n  \
+             Buy a ticket  http://{address}/openings/{opening}\n  \
+             Console       http://{address}/console\n  \
+             API           http://{address}/docs\n\n\
+             Then verify the draw and every sale, in another terminal:\n\n  \
+             {program} audit check --log {data} --opening {opening}\n\n\
+             {lost_key}Ctrl-C stops the demo.\n\n"
+        )
+    }
+}
+
+/// Page loads and commands count. Polling does not, or a forgotten tab would keep the log growing.
+fn is_activity(method: &Method, path: &str) -> bool {
+    !method.is_safe() || matches!(path, "/" | "/console" | "/console/") || path.starts_with("/openings/")
+}
+
+/// The sample, labelled as simulated, with a queue and a long sale.
+fn demo_opening(now: Timestamp) -> Value {
+    let mut body = sample::sample_on_sale_for(now, OPEN_FOR_S);
+    body["title"] = json!(format!("Northern Lights {LABEL}"));
+    body["titles"] = json!({
+        "de": "Northern Lights (Demo mit simulierten Besuchern)",
+        "es": "Northern Lights (demo con visitantes simulados)",
+        "ja": "ノーザン・ライツ（来場者をシミュレートしたデモ）",
+        "ko": "노던 라이츠 (가상 방문자 데모)",
+        "zh": "北极光（模拟访客演示）",
+    });
+    body["policy"]["admissions_per_minute"] = json!(ADMISSIONS_PER_MINUTE);
+    // The crowd leaves seats free, so nobody has to wait for those inside to choose.
+    body["policy"]["only_while_seats_last"] = json!(false);
+    body
+}
+
+/// A path as one word of a shell command.
+fn quoted(path: &Path) -> String {
+    let text = path.display().to_string();
+    let is_plain = text.chars().all(|letter| letter.is_alphanumeric() || "/._-".contains(letter));
+    if is_plain { text } else { format!("'{}'", text.replace('\'', r"'\''")) }
+}
