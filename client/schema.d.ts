@@ -2003,23 +2003,31 @@ export interface components {
         };
         /** @description A validation error and its location. */
         FileFault: {
-            /** @description The columns or units to choose from. */
+            /** @description The sheets, columns or units to choose from. */
             candidates?: components["schemas"]["MappingCandidate"][];
+            cause: components["schemas"]["FileFaultCause"];
             file: components["schemas"]["CheckedFile"];
             kind: components["schemas"]["FileFaultKind"];
-            /** @description Line number in the price table, from 1. */
+            /** @description Line number in the table, from 1. */
             line?: number | null;
             /** @description Path within the plan. */
             path?: string | null;
             problem: string;
             /** @description Possible interpretations of an ambiguous amount. */
             readings?: components["schemas"]["AmountReading"][];
+            /** @description The names and numbers that `problem` mentions, in order. */
+            values?: string[];
         };
+        /**
+         * @description The cause of an error, for clients that write their own messages.
+         * @enum {string}
+         */
+        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "tried-encodings" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "no-prices" | "transposed" | "second-table" | "no-name" | "no-type" | "too-many-types" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "bad-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "unknown-name" | "ambiguous-name" | "priced-twice" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value";
         /**
          * @description Error type.
          * @enum {string}
          */
-        FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit";
+        FileFaultKind: "plan" | "encoding" | "table" | "name" | "twice" | "amount" | "currency" | "ambiguous" | "column" | "unit" | "sheet";
         /** @description An opening's visitor flow statistics. */
         FlowDocument: {
             /**
@@ -2428,6 +2436,13 @@ export interface components {
              */
             total?: number | null;
         };
+        /** @description The parts of a hall's table that were not used. */
+        IgnoredInHall: {
+            /** @description Column headings. */
+            columns: string[];
+            /** @description Line numbers of titles, totals and footnotes. */
+            lines: number[];
+        };
         /** @description A Merkle inclusion proof. */
         InclusionDocument: {
             /**
@@ -2648,19 +2663,19 @@ export interface components {
             key: string;
             name: string;
         };
-        /** @description A possible column or unit. To choose it, repeat the request with `value` in `field`. */
+        /** @description A possible sheet, column or unit. To choose it, repeat the request with `value` in `field`. */
         MappingCandidate: {
             field: components["schemas"]["MappingField"];
             /** @description The column's heading or first cell, or the unit's meaning. */
             label: string;
-            /** @description A column's number from 1, or a unit. */
+            /** @description A sheet's name, a column's number from 1, a unit, or a `ROLE=COLUMN` to add to `plan_columns`. */
             value: string;
         };
         /**
-         * @description A request field that selects a column or unit.
+         * @description A request field that selects a sheet, column or unit.
          * @enum {string}
          */
-        MappingField: "name_column" | "price_columns" | "type_column" | "unit";
+        MappingField: "name_column" | "price_columns" | "type_column" | "unit" | "prices_sheet" | "plan_sheet" | "plan_columns";
         /** @description A message shown to all visitors. */
         MessageBody: {
             /**
@@ -2932,14 +2947,22 @@ export interface components {
              */
             currency?: string | null;
             decimal?: components["schemas"]["DecimalMark"] | null;
+            /** @description Name of a hall that is read from a table. */
+            hall_name?: string | null;
             /** @description Column with the categories or seats: its heading, or its number from 1. */
             name_column?: string | null;
-            /** @description The plan file, base64-encoded. */
+            /** @description The plan file (JSON, CSV or xlsx), base64-encoded. */
             plan: string;
+            /** @description Columns of a seat list, each as `ROLE=COLUMN`, such as `row=2`. */
+            plan_columns?: string[] | null;
+            /** @description Sheet with the hall, in a workbook that has several. */
+            plan_sheet?: string | null;
             /** @description Columns with prices, by heading or number. Several are ticket types, and the first is the default. */
             price_columns?: string[] | null;
-            /** @description The price table (CSV), base64-encoded. Amounts are in major units, unless `unit` is set. */
+            /** @description The price table (CSV or xlsx), base64-encoded. Amounts are in major units, unless `unit` is set. */
             prices?: string | null;
+            /** @description Sheet with the prices, in a workbook that has several. */
+            prices_sheet?: string | null;
             /** @description Column that names the ticket type, in a table with a row for each category and type. */
             type_column?: string | null;
             unit?: components["schemas"]["AmountUnit"] | null;
@@ -2948,6 +2971,8 @@ export interface components {
         PlanCheckDocument: {
             /** @description The first 1,000 errors; empty if the files are valid. */
             faults: components["schemas"]["FileFault"][];
+            /** @description What was not used of a hall that was read from a table. */
+            ignored_in_hall: components["schemas"]["IgnoredInHall"];
             /** @description Line numbers of the price table's titles, totals and footnotes. */
             ignored_lines: number[];
             /** @description The plan, ready to add to an opening. Null if it has errors. Excludes the price table if that has errors. */

@@ -1,40 +1,40 @@
 // @ts-check
-// The step "where": halls from files and from earlier openings, and their showings.
+// The step "where": halls that are made here, read from files or taken from earlier openings, and their showings.
 
 import { nameOf, slug, typedPrices, unused } from "./draft.js";
 import { base64, choice, files, input, timeField, titleFields } from "./draft-fields.js";
+import { layoutForm, rebuild } from "./draft-layout.js";
+import { faultList, ignoredText, isQuestion } from "./file-faults.js";
 import { hallOf, large } from "./hall-drawing.js";
+import { blankLayout } from "./hall-layout.js";
+import { kindNames, preview } from "./hall-preview.js";
 import { button, facts, field, form, html } from "./markup.js";
-import { counted, number, say, titled } from "./say.js";
+import { say, titled } from "./say.js";
 
 /** @typedef {import("./draft.js").Work} Work */
 /** @typedef {import("./draft.js").DraftHall} DraftHall */
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
-const kinds = () => Object.entries({
-  wheelchair: say("Wheelchair", "휠체어석"), companion: say("Companion", "동반석"), restricted_view: say("Poor view", "시야 제한석"),
-  house: say("The house’s", "보유석"), blocked: say("Not for sale", "판매 안 함"),
-});
-
 /** @param {string} hall */
 const showingIn = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { local: "" }, ends: { local: "" } });
 
 /** What comes again from the same source is the mended one, and keeps its showings.
- * @param {Work} work @param {string} name @param {Pick<DraftHall, "source" | "plan" | "faults">} read
+ * @param {Work} work @param {string} name @param {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored">} read
  */
 function add({ draft, again }, name, read) {
-  const old = draft.halls.find(({ source }) => source === read.source);
+  const old = draft.halls.find(({ source }) => source && source === read.source);
   const id = old?.id ?? unused(slug(name) || "hall", draft.halls.map((hall) => hall.id));
   const hall = { id, venue: old?.venue, region: old?.region, ...read, ...typedPrices(read.plan?.details ?? {}, draft.halls[0]?.currency ?? "") };
+  if (hall.layout) rebuild(hall, hall.layout);
   if (old) draft.halls[draft.halls.indexOf(old)] = hall;
   else [draft.halls, draft.showings] = [[...draft.halls, hall], [...draft.showings, showingIn(id)]];
   again();
 }
 
-/** A plan that usher refused, if it can be drawn at all: a fault is found sooner in a picture. @param {File} file */
-async function sketchOf(file) {
+/** A plan that usher refused, if it can be drawn at all: a fault is found sooner in a picture. @param {string} encoded */
+function sketchOf(encoded) {
   try {
-    const bytes = new Uint8Array(await file.arrayBuffer());
+    const bytes = Uint8Array.from(atob(encoded), (char) => char.charCodeAt(0));
     const parsed = JSON.parse(new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]]).decode(bytes));
     const plan = { seating: parsed.seating ?? parsed };
     large(hallOf(plan), () => "free");
@@ -44,10 +44,20 @@ async function sketchOf(file) {
   }
 }
 
-/** @param {Work} work @param {File} file */
-async function addFile(work, file) {
-  const { plan, faults } = await work.shell.desk.command("POST", "/v1/plan-checks", { plan: await base64(file) });
-  add(work, file.name.replace(/\.\w+$/, ""), { source: file.name, faults, plan: plan ?? await sketchOf(file) });
+/** @param {Work} work @param {import("./draft.js").Upload} upload */
+async function addFile(work, upload) {
+  const { name: source, bytes, answers = {} } = upload;
+  const name = source.replace(/\.\w+$/, "");
+  const { plan, faults, ignored_in_hall: ignored } = await work.shell.desk.command("POST", "/v1/plan-checks", { plan: bytes, hall_name: name, ...answers });
+  const mayRetry = faults.length > 0 && (isQuestion(faults) || Object.keys(answers).length > 0);
+  add(work, name, { source, faults, ignored, plan: plan ?? sketchOf(bytes), upload: mayRetry ? upload : undefined });
+}
+
+/** @param {Work} work */
+function addLayout(work) {
+  const nth = work.draft.halls.length + 1;
+  add(work, "hall", { source: "", faults: [], plan: null, layout: blankLayout(say(`Hall ${nth}`, `${nth}관`)) });
+  /** @type {HTMLElement | null} */ (document.querySelector(".draft-hall:last-child [name=hall-name]"))?.focus();
 }
 
 /** @param {Work} work */
@@ -72,7 +82,7 @@ function fromEarlier(work) {
 /** The editor of plans knows no wheelchair places, so they are named here. @param {Work} work @param {any} details @param {Seat[]} seats */
 function kindsForm({ shell, again }, details, seats) {
   const named = html("input", { name: "seats", required: true, size: 10, placeholder: seats.slice(0, 2).map(({ label }) => label).join(", ") });
-  const kind = choice("kind", [...kinds(), ["", say("Ordinary", "일반석")]], "wheelchair");
+  const kind = choice("kind", [...kindNames(), ["", say("Ordinary", "일반석")]], "wheelchair");
   const mark = () => {
     const known = new Map(seats.flatMap(({ id, label }) => [[id.toUpperCase(), id], [label.toUpperCase(), id]]));
     const names = named.value.toUpperCase().split(",").map((name) => name.trim()).flatMap((name) => (known.has(name) ? name : name.split(" "))).filter(Boolean);
@@ -101,22 +111,29 @@ function showingsOf(work, hall) {
 }
 
 /** The drawing, and what is so of it. @param {Work} work @param {DraftHall} hall */
-function shown(work, { plan, faults, source }) {
+function shown(work, { plan, faults, source, ignored }) {
   if (!plan) return null;
-  const hall = hallOf(plan);
-  const seats = /** @type {Seat[]} */ (hall.seats);
-  const twice = new Set(seats.filter((seat) => hall.byId.get(seat.id) !== seat).map(({ id }) => id));
-  const { svg } = large(hall, ({ id, reason, isHouse }) => (twice.has(id) ? "fault" : reason ? "blocked" : isHouse ? "house" : "free"));
-  const count = (/** @type {(seat: Seat) => unknown} */ fits) => seats.filter(fits).length;
-  const categories = hall.used.map((at) => `${hall.categories[at].title}\u00a0${number(count(({ category }) => category === at))}`);
-  return [html("figure", { class: "drop" }, svg), faults.length === 0 && html("div", { class: "beside" },
-    facts([
-      [say("From", "출처"), source],
-      [say("Seats", "좌석"), `${counted(seats.length, "seat", "석")}, ${counted(hall.rows.length, "row", "열")}`],
-      [say("Categories", "등급"), categories.join(", ")],
-      ...kinds().map(([kind, name]) => [name, count(({ id, reason }) => (reason ? "blocked" : plan.details.kinds[id]) === kind) || null]),
-    ]),
+  const { figure, figures, seats } = preview(plan);
+  return [figure, faults.length === 0 && html("div", { class: "beside" },
+    facts([[say("From", "출처"), source], ...figures, [say("Ignored", "읽지 않은 부분"), ignoredText(ignored)]]),
     kindsForm(work, plan.details, seats))];
+}
+
+/** @param {Work} work @param {DraftHall} hall @param {import("./hall-layout.js").Layout} layout */
+function made(work, hall, layout) {
+  const drawing = () => {
+    if (!hall.plan) return null;
+    const { figure, figures } = preview(hall.plan);
+    return [figure, facts(figures)];
+  };
+  return html("div", { class: "made" }, layoutForm(work, hall, layout), work.live(drawing));
+}
+
+/** @param {Work} work @param {DraftHall} hall */
+function fileFaults(work, { faults, source, upload }) {
+  return faults.length > 0 && html("div", { role: "alert" },
+    faultList(upload ?? { name: source }, faults, (answers) => upload && addFile(work, { ...upload, answers })),
+    !isQuestion(faults) && html("p", {}, say(`Correct ${source}, and drop it here again.`, `${source} 파일을 고친 뒤 다시 넣으세요.`)));
 }
 
 /** @param {Work} work @param {DraftHall} hall */
@@ -126,11 +143,8 @@ function hallPart(work, hall) {
     [draft.halls, draft.showings] = [draft.halls.filter((other) => other !== hall), draft.showings.filter((showing) => showing.hall !== hall.id)];
     again();
   };
-  return html("div", { class: "draft-hall", "data-hall": hall.id }, html("h3", {}, nameOf(hall)),
-    hall.faults.length > 0 && html("div", { role: "alert" },
-      html("ul", { class: "fault", lang: "en" }, hall.faults.map(({ problem, path }) => html("li", {}, problem, " ", path && html("code", {}, path)))),
-      html("p", {}, say(`Mend ${hall.source}, and drop it here again.`, `${hall.source} 파일을 고친 뒤 다시 넣으세요.`))),
-    shown(work, hall),
+  return html("div", { class: "draft-hall", "data-hall": hall.id }, work.live(() => html("h3", {}, nameOf(hall))),
+    hall.layout ? made(work, hall, hall.layout) : [fileFaults(work, hall), ...shown(work, hall) ?? []],
     html("div", { class: "fields" }, field(say("Venue (optional)", "장소 (선택)"), input(work, hall, "venue", { maxlength: 200 })),
       field(say("City or region (optional)", "지역 (선택)"), input(work, hall, "region", { maxlength: 200 }))),
     showingsOf(work, hall),
@@ -141,10 +155,11 @@ function hallPart(work, hall) {
 
 /** @param {Work} work */
 export function hallsStep(work) {
-  const { picker, dropping } = files(work, "plan", (file) => addFile(work, file));
+  const { picker, dropping } = files(work, "plan", async (file) => addFile(work, { name: file.name, bytes: await base64(file) }));
   return html("div", { class: "step", ...dropping },
     html("h2", {}, say("Where is it shown, and when?", "어디서, 언제 상영하나요?")),
     html("div", { class: "fields dropzone" },
-      field(say("Drop the files of seating plans here, or choose them", "좌석 배치도 파일을 끌어다 놓거나 고르세요"), picker), fromEarlier(work)),
+      button(say("Make a hall", "상영관 직접 만들기"), () => addLayout(work), { name: "make-hall" }),
+      field(say("Or drop a list or grid of seats (CSV, xlsx), or a pretix plan", "또는 좌석 목록이나 배치표(CSV, xlsx), pretix 파일 넣기"), picker), fromEarlier(work)),
     work.draft.halls.map((hall) => hallPart(work, hall)));
 }

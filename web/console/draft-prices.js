@@ -4,6 +4,7 @@
 import { amountInput, priceOf, unclearAmount } from "./amounts.js";
 import { detailsOf, nameOf, seatsOf, typedPrices } from "./draft.js";
 import { base64, choice, currencies, files } from "./draft-fields.js";
+import { faultList, ignoredText } from "./file-faults.js";
 import { button, field, html, table } from "./markup.js";
 import { counted, money, number, say, sums } from "./say.js";
 import { typeFault, typesEditor } from "./ticket-types.js";
@@ -12,15 +13,16 @@ import { typeFault, typesEditor } from "./ticket-types.js";
 /** @typedef {import("./draft.js").DraftHall} DraftHall */
 
 /** A table counts whole or not at all.
- * @param {Work} work @param {DraftHall} hall @param {{name: string, bytes: string}} file
- * @param {string} [decimal] What somebody said of an amount that has two readings
+ * @param {Work} work @param {DraftHall} hall @param {import("./draft.js").Upload} upload
  */
-async function readTable({ shell, again }, hall, { name, bytes }, decimal) {
+async function readTable({ shell, again }, hall, upload) {
   // Half-typed ticket types would be refused as a fault of the plan.
   const details = detailsOf(typeFault(hall.types, hall.currency) ? { ...hall, types: [] } : hall);
   const sent = await base64(new Blob([JSON.stringify({ seating: hall.plan?.seating, details })]));
-  const { plan, faults } = await shell.desk.command("POST", "/v1/plan-checks", { plan: sent, prices: bytes, currency: hall.currency || undefined, decimal });
-  hall.table = faults.length > 0 ? { name, bytes, faults } : undefined;
+  const asked = { plan: sent, prices: upload.bytes, currency: hall.currency || undefined, ...upload.answers };
+  const { plan, faults, ignored_lines: ignored } = await shell.desk.command("POST", "/v1/plan-checks", asked);
+  hall.table = faults.length > 0 ? { ...upload, faults } : undefined;
+  hall.ignoredPrices = hall.table ? [] : ignored;
   if (!hall.table) {
     const read = typedPrices(plan.details, hall.currency);
     Object.assign(hall, read, read.types.length === 0 && { types: hall.types });
@@ -31,16 +33,12 @@ async function readTable({ shell, again }, hall, { name, bytes }, decimal) {
 /** @param {Work} work @param {DraftHall} hall */
 function tableFaults(work, hall) {
   const file = hall.table;
-  if (!file) return null;
-  const cause = (/** @type {import("./draft.js").Fault} */ { kind, problem, readings }) => {
-    if (kind === "currency" && !hall.currency) return say("Choose the currency above.", "위에서 통화를 고르세요.");
-    if (!readings) return html("span", { lang: "en" }, problem);
-    return [say("Say which is meant; we do not guess.", "어느 쪽인지 골라 주세요. 짐작하지 않습니다."),
-      readings.map(({ decimal, price }) => button(money(price), () => readTable(work, hall, file, decimal), { value: decimal }))];
-  };
+  const ignored = ignoredText({ lines: hall.ignoredPrices ?? [] });
+  if (!file) return ignored && html("small", {}, say(`Ignored as a title, total or footnote: ${ignored}`, `제목, 합계, 주석으로 보고 읽지 않은 부분: ${ignored}`));
+  // Every line would say the same.
+  const faults = file.faults[0].cause === "no-currency" ? file.faults.slice(0, 1) : file.faults;
   return html("div", { role: "alert" },
-    html("ul", { class: "fault" }, file.faults.map((fault) =>
-      html("li", {}, file.name, fault.line && say(`, line ${fault.line}`, ` ${fault.line}번째 줄`), ": ", cause(fault)))),
+    faultList(file, faults, (answers) => readTable(work, hall, { ...file, answers })),
     button(say("Go on without this table", "이 표 없이 계속"), () => { hall.table = undefined; work.again(); }));
 }
 
@@ -78,7 +76,7 @@ function pricesOf(work, hall) {
   const categories = new Set(seatsOf(hall).map(({ category }) => category));
   return html("div", { class: "step", "data-hall": hall.id, ...dropping }, html("h3", {}, nameOf(hall)),
     html("div", { class: "fields dropzone" }, field(say("Currency", "통화"), choice("currency", currencies(hall.currency), hall.currency, choose)),
-      field(say("Type prices below, or drop a table (CSV: category or seat, amount)", "아래에 입력하거나 가격표를 넣으세요 (CSV: 등급 또는 좌석, 금액)"), picker)),
+      field(say("Type prices below, or drop a table (CSV or xlsx: category or seat, amount)", "아래에 입력하거나 가격표를 넣으세요 (CSV, xlsx: 등급 또는 좌석, 금액)"), picker)),
     tableFaults(work, hall),
     html("div", { class: "step", oninput: work.changed },
       table(nameOf(hall), heads, [...categories].map((category) => line(work, hall, category))), typesEditor(hall.types, [...categories].filter(Boolean))),

@@ -3,6 +3,8 @@
 // usher is sent of it.
 
 import { amountsOf, priceOf, pricesOf } from "./amounts.js";
+import { isQuestion } from "./file-faults.js";
+import { planOf } from "./hall-layout.js";
 import { furtherRules, mainRules } from "./rule-meanings.js";
 import { say } from "./say.js";
 import { ticketTypesOf, typeFault, typedTypes } from "./ticket-types.js";
@@ -12,11 +14,16 @@ import { instants } from "./venue-time.js";
  * @typedef {import("./say.js").Price} Price
  * @typedef {{local: string, later?: boolean}} Time On the venue's clock; `later` says which, where it shows that twice
  * @typedef {{en: string, ko: string}} Titles
- * @typedef {{kind: string, problem: string, path?: string, line?: number, readings?: {decimal: string, price: Price}[]}} Fault
+ * @typedef {import("./file-faults.js").Fault} Fault
+ * @typedef {import("./file-faults.js").Upload} Upload
  *
  * @typedef {object} DraftHall
  * @property {string} id
- * @property {string} source The file or the opening that it came from
+ * @property {string} source The file or the opening that it came from; empty if it was made here
+ * @property {import("./hall-layout.js").Layout} [layout] Of a hall that was made here
+ * @property {Upload} [upload] A file about which there is, or was, a question
+ * @property {{lines: number[], columns: string[]}} [ignored] What was not used of its table
+ * @property {number[]} [ignoredPrices] The lines that were not used of its price table
  * @property {{seating: any, details?: any} | null} plan With faults, as far as it can be drawn
  * @property {Fault[]} faults
  * @property {string} currency
@@ -25,7 +32,7 @@ import { instants } from "./venue-time.js";
  * @property {import("./ticket-types.js").TypedType[]} types
  * @property {string} [venue]
  * @property {string} [region]
- * @property {{name: string, bytes: string, faults: Fault[]}} [table] A table of prices that was not understood
+ * @property {Upload & {faults: Fault[]}} [table] A table of prices that was not understood
  *
  * @typedef {object} Draft
  * @property {string} key
@@ -116,6 +123,13 @@ export function detailsOf(hall) {
   };
 }
 
+/** @param {DraftHall} hall */
+function hallLack({ layout, faults, source }) {
+  if (layout) return planOf(layout).problem ?? false;
+  if (isQuestion(faults)) return say(`There is a question about ${source}`, `${source} 파일에 확인할 내용이 있습니다`);
+  return faults.length > 0 && say(`${source} has a fault`, `${source} 파일에 오류가 있습니다`);
+}
+
 /** A hall has a price for every seat, or for none. @param {DraftHall} hall */
 function priceLack(hall) {
   const [name, amounts] = [nameOf(hall), [...new Set(seatsOf(hall).map(({ amount }) => amount))]];
@@ -158,7 +172,7 @@ export function lacks(draft, now, taken) {
     ],
     hall: [
       halls.length === 0 && say("It needs a hall", "상영관이 필요합니다"),
-      ...halls.map(({ faults, source }) => faults.length > 0 && say(`${source} has a fault`, `${source} 파일에 오류가 있습니다`)),
+      ...halls.map(hallLack),
       (showings.length === 0 || starts.some(Number.isNaN)) && say("A showing needs its time", "회차의 시작 시각이 필요합니다"),
       showings.some(({ ends }, at) => ends.local && !(instant(ends, zone) > starts[at])) && say("A showing must end after it begins", "회차의 종료는 시작보다 늦어야 합니다"),
       starts.some((at) => at + draft.policy.sold_until_s * 1_000 <= Math.max(opens, now)) && say("A showing is over before the sale opens", "오픈 전에 판매가 끝나는 회차가 있습니다"),

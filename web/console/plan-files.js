@@ -3,6 +3,7 @@
 
 import { Refused } from "./desk.js";
 import { base64 } from "./draft-fields.js";
+import { faultList, faultText, isQuestion } from "./file-faults.js";
 import { hallOf } from "./hall-drawing.js";
 import { field, html } from "./markup.js";
 import { say } from "./say.js";
@@ -27,27 +28,35 @@ function inherit({ seating, details }, old) {
   return { seating, details: { ...old.details, ...details, ...Object.fromEntries(kept), ticket_types: types } };
 }
 
-/** The fields for a plan's files. `read` throws with every fault that they have.
+/** The fields for a plan's files. `read` throws if they have faults, and shows them. Answering a question submits the form again.
  * @param {import("./shell.js").Shell} shell */
 export function planFiles(shell) {
-  const [seating, prices] = [html("input", { type: "file", name: "seating", required: true }),
-    html("input", { type: "file", name: "prices" })];
+  /** @type {import("./file-faults.js").Answers} */
+  let answers = {};
+  const shown = html("div", { class: "file-faults", role: "alert" });
+  const forget = () => { answers = {}; shown.replaceChildren(); };
+  const [seating, prices] = [html("input", { type: "file", name: "seating", required: true, onchange: forget }),
+    html("input", { type: "file", name: "prices", onchange: forget })];
   const currency = html("input", { name: "currency", size: 4, pattern: "[A-Za-z]{3}", placeholder: "KRW" });
   const bytes = (/** @type {HTMLInputElement} */ { files }) => (files?.[0] ? base64(files[0]) : undefined);
+  const nameOf = (/** @type {HTMLInputElement} */ { files }) => files?.[0]?.name ?? "";
   return {
     fields: [
-      field(say("The seating plan's file", "좌석 배치도 파일"), seating, "wide"),
-      field(say("A table of prices (optional)", "가격표 (선택)"), prices), field(say("Its currency", "가격표의 통화"), currency),
+      field(say("The seating plan (CSV, xlsx or pretix JSON)", "좌석 배치도 (CSV, xlsx, pretix JSON)"), seating, "wide"),
+      field(say("A table of prices (optional)", "가격표 (선택)"), prices), field(say("Its currency", "가격표의 통화"), currency), shown,
     ],
     /** @param {Plan} [old] @returns {Promise<Plan>} */
     async read(old) {
-      const asked = { plan: await bytes(seating), prices: await bytes(prices), currency: currency.value.toUpperCase() || undefined };
-      /** @type {{plan: Plan, faults: {line?: number, path?: string, problem: string}[]}} */
-      const { plan, faults } = await shell.desk.command("POST", "/v1/plan-checks", asked);
-      const named = faults.map(({ line, path, problem }) => [line ? say(`line ${line}`, `${line}번째 줄`)
-        : path, problem].filter(Boolean).join(": "));
-      if (named.length > 0) throw new Refused(422, { detail: named.join("; ") });
-      return old ? inherit(plan, old) : plan;
+      /** @type {{plan: Plan, faults: import("./file-faults.js").Fault[]}} */
+      const { plan, faults } = await shell.desk.command("POST", "/v1/plan-checks", {
+        plan: await bytes(seating), hall_name: old?.seating.name ?? nameOf(seating).replace(/\.\w+$/, ""),
+        prices: await bytes(prices), currency: currency.value.toUpperCase() || undefined, ...answers,
+      });
+      shown.replaceChildren();
+      if (faults.length === 0) return old ? inherit(plan, old) : plan;
+      const name = nameOf(faults[0].file === "plan" ? seating : prices);
+      shown.append(faultList({ name, answers }, faults, (given) => { answers = given; seating.form?.requestSubmit(); }));
+      throw new Refused(422, { detail: isQuestion(faults) ? say(`There is a question about ${name}.`, `${name} 파일에 확인할 내용이 있습니다`) : faultText(name, faults[0]) });
     },
   };
 }

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 import { agree, goTo, hallsWithTypes, known, says, signIn, signedIn } from "./console.mjs";
 import { twoHalls } from "./halls.mjs";
 import { drop, toStep, utf16 } from "./office.mjs";
-import { DESKTOP, KEY, PHONE, Service, done, launch, looksWell, visitor } from "./service.mjs";
+import { DESKTOP, KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 import { instants } from "../console/venue-time.js";
 
 let [service, browser] = [];
@@ -122,6 +122,73 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
     { ...await policyOf(earlier), payment: "none", only_while_seats_last: true, sold_until_s: 0, hold_for_s: 420, join: "claim" });
   await goTo(page, "new-opening");
   assert.equal(await page.locator(".drafts").count(), 0);
+  await done(context);
+});
+
+test("an operator with no files and default settings publishes a sale, and a fan buys a ticket", async () => {
+  const [office, phone] = [await visitor(browser, DESKTOP), await visitor(browser, PHONE)];
+  const page = await signedIn(office, service, { screen: "new-opening" });
+  await page.fill("[name=en]", "First night");
+  await toStep(page, "when");
+  await page.fill("[name=opens]", `${YEAR - 2}-01-01T10:00`);
+  await page.fill("[name=closes]", `${YEAR}-12-01T18:00`);
+
+  await toStep(page, "hall");
+  await page.click("[name=make-hall]");
+  await page.fill("[name=rows]", "5");
+  await page.fill("[name=aisles]", "3, 9");
+  await page.fill("[name=gaps]", "A1, A12");
+  await page.fill("[name=wheelchair]", "A1");
+  await says(page, ".layout .fault", "no row or seat A1");
+  await page.fill("[name=wheelchair]", "A2-3");
+  await page.click("[name=add-category]");
+  await page.fill("[data-category='1'] [name=category]", "Prime");
+  await page.fill("[name=category-seats]", "D4-E9");
+  await says(page, ".made .facts", /58 seats.*Standard \(46\).*Prime \(12\).*Wheelchair spaces2/);
+  assert.equal(await page.locator(".drop [data-seat]").count(), 58);
+  await page.fill("[name=starts]", `${YEAR}-12-01T19:30`);
+  await looksWell(page, "new-opening-made");
+
+  await toStep(page, "prices");
+  await page.selectOption("[name=currency]", "KRW");
+  await page.fill("[aria-label=Standard]", "15000");
+  await page.fill("[aria-label=Prime]", "22,000");
+  await toStep(page, "publish");
+  await page.click("[name=publish]");
+  const link = await page.inputValue("dialog [name=link]");
+  await known(service, "first-night", "", ({ state }) => state === "open");
+
+  const fan = await open(phone, link);
+  await fan.click("#main-action");
+  await scene(fan, "turn");
+  await fan.click("#main-action");
+  await fan.click("[data-seat=D5][data-state=free]");
+  await fan.click("#hold");
+  await fan.click("#held [name^=confirm]");
+  await says(fan, "#bookings", /D열 5번.*22,000원/s);
+  await fan.waitForSelector("#bookings .code path");
+  await done(office, phone);
+});
+
+test("a Korean operator answers the questions about a seat list and a price table, and reads their faults in Korean", async () => {
+  const context = await visitor(browser, PHONE);
+  const page = await signedIn(context, service, { screen: "new-opening", step: "hall" });
+  await drop(page, ".dropzone", "studio.csv", "행,열,등급\n1,1,R석\n1,2,R석\n2,1,S석\n2,2,S석");
+  await says(page, "ul.fault", "studio.csv 1번째 줄: 어느 칸에 열 정보가 있나요?");
+  await page.click(".answers [value='row=1']");
+  await page.click(".answers [value='seat=2']");
+  await says(page, ".beside", "4석, 2열");
+
+  await toStep(page, "prices");
+  await drop(page, "[data-hall=studio]", "요금.csv", "등급,가격\nVIP석,5000원");
+  await says(page, "ul.fault", "배치도에 없는 등급 또는 좌석입니다: VIP석");
+  await drop(page, "[data-hall=studio]", "요금.csv", "구분,평일(천 원),주말(천 원)\nR석,27,30\nS석,20,22\n합계,47,52");
+  await page.check(".answers [value='3']");
+  await looksWell(page, "new-opening-columns");
+  await page.click("[name=use-columns]");
+  await page.click(".answers [value=thousands]");
+  await says(page, "[data-hall=studio] td", "30,000원");
+  await says(page, "[data-hall=studio] small", "4번째 줄");
   await done(context);
 });
 

@@ -7,11 +7,16 @@ use serde::Serialize;
 use usher_events::plan::{Plan, PlanError};
 use usher_text::text_file;
 
+use super::cause::Cause;
+use super::halls::{self, HallMapping, Ignored};
 use super::misplaced;
 use super::prices::{self, Hints, Mapping, PriceLine, Reading};
+use super::sheet::{self, Content, Sheet};
 
 /// The most faults that are told: nobody mends more by hand.
 pub(super) const MOST_FAULTS: usize = 1_000;
+/// Longer values are cut short in messages.
+const MOST_VALUE_CHARS: usize = 200;
 
 /// The parsed plan and prices, and any errors.
 #[derive(Debug, Default, Serialize, utoipa::ToSchema)]
@@ -26,6 +31,8 @@ pub struct Understood {
     pub(super) prices: Vec<PriceLine>,
     /// Line numbers of the price table's titles, totals and footnotes.
     pub(super) ignored_lines: Vec<usize>,
+    /// What was not used of a hall that was read from a table.
+    pub(super) ignored_in_hall: Ignored,
     /// Categories with seats that have no price.
     pub(super) unpriced: BTreeSet<String>,
     /// The first 1,000 errors; empty if the files are valid.
@@ -56,9 +63,10 @@ pub(super) enum Kind {
     Ambiguous,
     Column,
     Unit,
+    Sheet,
 }
 
-/// A request field that selects a column or unit.
+/// A request field that selects a sheet, column or unit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = MappingField)]
@@ -67,6 +75,9 @@ pub(super) enum Field {
     PriceColumns,
     TypeColumn,
     Unit,
+    PricesSheet,
+    PlanSheet,
+    PlanColumns,
 }
 
 impl Field {
@@ -76,16 +87,19 @@ impl Field {
             Self::PriceColumns => "--price-column",
             Self::TypeColumn => "--type-column",
             Self::Unit => "--unit",
+            Self::PricesSheet => "--prices-sheet",
+            Self::PlanSheet => "--plan-sheet",
+            Self::PlanColumns => "--plan-column",
         }
     }
 }
 
-/// A possible column or unit. To choose it, repeat the request with `value` in `field`.
+/// A possible sheet, column or unit. To choose it, repeat the request with `value` in `field`.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 #[schema(as = MappingCandidate)]
 pub(super) struct Candidate {
     pub(super) field: Field,
-    /// A column's number from 1, or a unit.
+    /// A sheet's name, a column's number from 1, a unit, or a `ROLE=COLUMN` to add to `plan_columns`.
     pub(super) value: String,
     /// The column's heading or first cell, or the unit's meaning.
     pub(super) label: String,
@@ -97,48 +111,60 @@ pub(super) struct Candidate {
 pub(super) struct Fault {
     pub(super) file: File,
     pub(super) kind: Kind,
+    pub(super) cause: Cause,
+    /// The names and numbers that `problem` mentions, in order.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) values: Vec<String>,
     /// Path within the plan.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) path: Option<String>,
-    /// Line number in the price table, from 1.
+    /// Line number in the table, from 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) line: Option<usize>,
     pub(super) problem: String,
     /// Possible interpretations of an ambiguous amount.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) readings: Vec<Reading>,
-    /// The columns or units to choose from.
+    /// The sheets, columns or units to choose from.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) candidates: Vec<Candidate>,
 }
 
 impl Fault {
-    pub(super) fn of_prices(kind: Kind, problem: impl Into<String>) -> Self {
+    /// A fault of the price table, unless it arises while the plan is read.
+    pub(super) fn new(cause: Cause, values: &[&dyn fmt::Display]) -> Self {
+        let values = Vec::from_iter(values.iter().map(|value| format!("{value:.MOST_VALUE_CHARS$}")));
         Self {
             file: File::Prices,
-            kind,
+            kind: cause.kind(),
+            cause,
             path: None,
             line: None,
-            problem: problem.into(),
+            problem: cause.message(&values),
+            values,
             readings: Vec::new(),
             candidates: Vec::new(),
         }
     }
 
-    /// A fault that choosing one of the `candidates` resolves.
-    pub(super) fn asking(kind: Kind, problem: &str, candidates: Vec<Candidate>) -> Self {
+    /// The same fault, which choosing one of the `candidates` resolves.
+    pub(super) fn among(mut self, candidates: Vec<Candidate>) -> Self {
         let named: Vec<_> = candidates.iter().map(|one| format!("{} (`{}`)", one.value, one.label)).collect();
-        let named =
-            if named.is_empty() { String::new() } else { format!(". Candidates: {}", named.join(", ")) };
-        Self { candidates, ..Self::of_prices(kind, format!("{problem}{named}")) }
+        if !named.is_empty() {
+            let stop = if self.problem.ends_with('?') { "" } else { "." };
+            self.problem = format!("{}{stop} Candidates: {}", self.problem, named.join(", "));
+        }
+        Self { candidates, ..self }
     }
 
     pub(super) fn at(self, line: usize) -> Self {
         Self { line: Some(line), ..self }
     }
 
-    fn of_plan(PlanError { path, problem }: PlanError) -> Self {
-        Self { file: File::Plan, path: Some(path), ..Self::of_prices(Kind::Plan, problem) }
+    pub(super) fn of_plan(PlanError { path, problem }: PlanError) -> Self {
+        let (cause, values) = Cause::of_plan(&problem);
+        let values = values.into_iter().map(str::to_owned).collect();
+        Self { path: Some(path), problem, values, ..Self::new(cause, &[]) }
     }
 }
 
@@ -158,11 +184,14 @@ impl Understood {
         Self::mapped(plan, table, hints, &Mapping::default())
     }
 
-    /// The same, with the table's columns and unit chosen.
+    /// The same, with the tables' sheets, columns and unit chosen.
     pub fn mapped(plan: Vec<u8>, table: Option<&[u8]>, hints: &Hints, mapping: &Mapping) -> Self {
-        let mut plan = match read_plan(plan) {
-            Ok(plan) => plan,
-            Err(faults) => return Self { faults, ..Self::default() },
+        let (mut plan, ignored_in_hall) = match read_plan(&plan, &mapping.hall) {
+            Ok(read) => read,
+            Err(mut faults) => {
+                faults.iter_mut().for_each(|fault| fault.file = File::Plan);
+                return Self { faults, ..Self::default() };
+            }
         };
         let mut read = table.map(|table| prices::read(table, &plan, hints, mapping)).unwrap_or_default();
         if table.is_some() && read.faults.is_empty() {
@@ -182,17 +211,41 @@ impl Understood {
             plan: Some(plan),
             prices,
             ignored_lines,
+            ignored_in_hall,
             unpriced,
             faults,
         }
     }
 }
 
-fn read_plan(bytes: Vec<u8>) -> Result<Plan, Vec<Fault>> {
-    let unread = |problem| vec![Fault { file: File::Plan, ..Fault::of_prices(Kind::Encoding, problem) }];
-    let json = text_file::decode(bytes).map_err(unread)?;
-    let mut faults = misplaced::faults(&json);
-    match Plan::read(&json) {
+fn read_plan(bytes: &[u8], mapping: &HallMapping) -> Result<(Plan, Ignored), Vec<Fault>> {
+    // Byte order marks and UTF-16's zeros may precede the first character.
+    let first = bytes.iter().position(u8::is_ascii_graphic).map_or(&[][..], |at| &bytes[at..]);
+    let has_seats = || bytes.array_windows().any(|text| text == b"\"seat_guid\":");
+    if (first.starts_with(b"{") && !first.starts_with(b"{\\rtf"))
+        || (!bytes.starts_with(b"PK") && has_seats())
+    {
+        let json =
+            text_file::decode(bytes.to_vec()).map_err(|_| vec![Fault::new(Cause::UnknownEncoding, &[])])?;
+        return Ok((read_json(&json)?, Ignored::default()));
+    }
+    let sheet = match sheet::open(bytes, mapping.plan_sheet.as_deref(), Field::PlanSheet) {
+        Ok(Content::Text(sheet)) if sheet.is_json_list() => {
+            Err(Fault::new(Cause::Unsupported, &[&"JSON (array)"]))
+        }
+        Ok(Content::Text(sheet)) => Ok(sheet),
+        Ok(Content::Legacy) => Sheet::of_legacy(bytes),
+        Err(fault) => Err(fault),
+    };
+    halls::read(&sheet.map_err(|fault| vec![fault])?, mapping)
+}
+
+fn read_json(json: &str) -> Result<Plan, Vec<Fault>> {
+    let mut faults = misplaced::faults(json);
+    match Plan::read(json) {
+        Err(_) if json.contains("\"subChart\"") => {
+            return Err(vec![Fault::new(Cause::Unsupported, &[&"seats.io JSON"])]);
+        }
         Ok(plan) if faults.is_empty() => return Ok(plan),
         Ok(_) => {}
         Err(others) => faults.extend(others),

@@ -2,22 +2,31 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod cause;
 mod drawing;
 pub mod files;
+mod halls;
 mod misplaced;
 pub mod prices;
+mod sheet;
 mod svg;
 mod text;
 
 use std::fmt::Write as _;
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use usher_text::terminal::{fail, say};
 
-use self::files::{File, Understood};
+use self::cause::Cause;
+use self::files::{Fault, File, Understood};
 use self::prices::{Hints, Mapping};
+use self::sheet::MB;
+
+/// More than the JSON of the largest valid plan.
+const MOST_FILE_MB: usize = 128;
 
 /// Validate and preview seating plans.
 #[derive(Debug, Args)]
@@ -30,10 +39,10 @@ pub struct PlanCommand {
 enum Act {
     /// Validate a plan and list all errors, or preview its hall.
     ///
-    /// Accepts the output of pretix's seating plan editor, or an object with `seating` and `details` as used to add
-    /// a plan to an opening. Exits with 1 if the plan is invalid.
+    /// Accepts a list or grid of seats, the output of pretix's seating plan editor, or an object with `seating` and
+    /// `details` as used to add a plan to an opening. Exits with 1 if the plan is invalid.
     Check {
-        /// Seating plan file (JSON).
+        /// Seating plan file (CSV, xlsx or JSON).
         file: PathBuf,
         /// Also write an SVG drawing of the hall to this file.
         #[arg(long, value_name = "FILE")]
@@ -45,7 +54,7 @@ enum Act {
 
 #[derive(Debug, Default, Args)]
 struct Pricing {
-    /// Price table (CSV). Each row has a category or a seat, and an amount in major units (50 is 50 euros) or one
+    /// Price table (CSV or xlsx). Each row has a category or a seat, and an amount in major units (50 is 50 euros) or one
     /// for each ticket type.
     #[arg(long, value_name = "FILE")]
     prices: Option<PathBuf>,
@@ -69,25 +78,29 @@ impl PlanCommand {
 }
 
 fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, String> {
-    let read = |file: &Path| std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()));
     let write = |file: &Path, text| {
         std::fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))
     };
     let table = pricing.prices.as_deref();
-    let Understood { plan, prices, ignored_lines, unpriced, faults, .. } = Understood::mapped(
-        read(file)?,
-        table.map(read).transpose()?.as_deref(),
-        &pricing.hints,
-        &pricing.mapping,
-    );
+    let mut mapping = pricing.mapping.clone();
+    let stem = file.file_stem().map(|stem| stem.to_string_lossy().into_owned());
+    mapping.hall.hall_name = mapping.hall.hall_name.or(stem);
+    let Understood { plan, prices, ignored_lines, ignored_in_hall, unpriced, faults, .. } =
+        Understood::mapped(read(file)?, table.map(read).transpose()?.as_deref(), &pricing.hints, &mapping);
     let Some(plan) = plan.filter(|_| faults.is_empty()) else {
         let named = table.filter(|_| faults.iter().all(|fault| fault.file == File::Prices)).unwrap_or(file);
         let mut told =
             format!("{}: {} wrong", named.display(), count(faults.len(), "thing is", "things are"));
         for fault in faults {
-            let _ = write!(told, "\n  {}", text::plain(&fault.to_string()));
+            let _ = write!(told, "\n  {}", text::plain(&with_flags(&fault)));
             if let Some(first) = fault.candidates.first() {
-                let _ = write!(told, "\n  choose with, for example, {} {}", first.field.flag(), first.value);
+                let value = text::plain(&first.value);
+                let quote = if value.contains(' ') { "\"" } else { "" };
+                let _ = write!(
+                    told,
+                    "\n  choose with, for example, {} {quote}{value}{quote}",
+                    first.field.flag()
+                );
             }
         }
         return Err(told);
@@ -99,6 +112,12 @@ fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, S
         write(json, serde_json::to_string(&plan).map_err(|error| error.to_string())?)?;
     }
     let mut told = text::draw(&plan);
+    for line in ignored_in_hall.lines {
+        let _ = writeln!(told, "line {line}: ignored as a title, total or footnote");
+    }
+    for column in ignored_in_hall.columns {
+        let _ = writeln!(told, "column `{}`: ignored", text::plain(&column));
+    }
     if table.is_some() {
         let _ = writeln!(told, "\n{} from the table", count(prices.len(), "price", "prices"));
         for line in prices {
@@ -113,6 +132,28 @@ fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, S
         }
     }
     Ok(told)
+}
+
+fn read(file: &Path) -> Result<Vec<u8>, String> {
+    let (most, mut bytes) = (MOST_FILE_MB * MB, Vec::new());
+    let read =
+        std::fs::File::open(file).and_then(|opened| opened.take(most as u64 + 1).read_to_end(&mut bytes));
+    match read {
+        Ok(size) if size <= most => Ok(bytes),
+        Ok(_) => Err(format!("{}: {}", file.display(), Fault::new(Cause::FileTooLarge, &[&MOST_FILE_MB]))),
+        Err(error) => Err(format!("{}: {error}", file.display())),
+    }
+}
+
+/// The fault's message, with a flag in place of the request field that it ends in.
+fn with_flags(fault: &Fault) -> String {
+    let mut message = fault.to_string();
+    if matches!(fault.cause, Cause::NoCurrency | Cause::AmbiguousAmount)
+        && let Some((at, _)) = message.rmatch_indices('`').nth(1)
+    {
+        message.insert_str(at + 1, "--");
+    }
+    message
 }
 
 fn count(count: usize, one: &str, many: &str) -> String {
@@ -212,6 +253,33 @@ mod tests {
         let told = run("--price-column 3 --price-column 2 --unit thousands").unwrap();
         assert!(told.contains("`Prime`, 주말: 30500 KRW\n  category `Prime`, 평일: 27000 KRW"), "{told}");
         assert!(told.contains("line 3: ignored"), "{told}");
+    }
+
+    #[test]
+    fn errors_name_flags_instead_of_request_fields() {
+        for (table, flag) in [("Standard;5", "as `--currency`"), ("Standard;1.234 €", "specify `--decimal`")]
+        {
+            let table = written(table);
+            let pricing = Pricing { prices: Some(table.path().to_owned()), ..Pricing::default() };
+            assert!(check(written("A1,A2").path(), None, &pricing).unwrap_err().ends_with(flag));
+        }
+    }
+
+    #[test]
+    fn the_errors_of_a_plan_have_causes_that_the_console_can_translate() {
+        let causes = |json: &str| {
+            let faults = Understood::of(json.into(), None, &Hints::default()).faults;
+            Vec::from_iter(faults.iter().map(|fault| format!("{:?} {}", fault.cause, fault.values.join("|"))))
+        };
+        let seats = |seats: &str| {
+            causes(&format!(r#"{{"name": "", "zones": [{{"rows": [{{"seats": [{seats}]}}]}}]}}"#))
+        };
+        assert_eq!(seats(""), ["NoSeats "]);
+        assert_eq!(seats(r#"{}, {"seat_guid": ""}"#), ["MissingField seat_guid", "BadId 190"]);
+        let twice = r#"{"seat_guid": "A1"}, {"seat_guid": "A1", "category": "Gold"}"#;
+        assert_eq!(seats(twice), ["DuplicateSeat A1", "UnknownCategory Gold"]);
+        assert!(causes(r#"// Hall 1 {"seat_guid": "A1"}"#)[0].starts_with("NotJson"));
+        assert!(causes("{")[0].starts_with("NotJson EOF"));
     }
 
     #[test]

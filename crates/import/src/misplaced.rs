@@ -6,6 +6,8 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use usher_events::plan::PlanError;
 
+use crate::cause::Cause;
+
 const DETAILS: [&str; 7] =
     ["kinds", "blocked", "category_prices", "seat_prices", "ticket_types", "opens_at", "prices"];
 
@@ -27,7 +29,6 @@ pub(super) fn faults(json: &str) -> Vec<PlanError> {
     let inside = ["details", "front"].iter().chain(&DETAILS).filter(|field| seating.contains_key(**field));
     let beside = DETAILS.iter().filter(|field| beside.contains_key(**field));
     let paths = inside.map(|field| format!("{prefix}{field}")).chain(beside.map(|field| (*field).to_owned()));
-    let problem =
-        r#"this would be ignored here: expected {"seating": {...}, "details": {"category_prices": ...}}"#;
-    paths.map(|path| PlanError { path, problem: problem.to_owned() }).collect()
+    let problem = Cause::Misplaced.message(&[]);
+    paths.map(|path| PlanError { path, problem: problem.clone() }).collect()
 }

@@ -3,7 +3,7 @@
 
 mod amount;
 mod columns;
-mod heading;
+pub(crate) mod heading;
 mod merge;
 mod reader;
 mod table;
@@ -17,7 +17,6 @@ use serde::Serialize;
 use usher_events::ids::SeatId;
 use usher_events::plan::{Money, Plan};
 use usher_events::text;
-use usher_text::text_file;
 
 pub use self::amount::Decimal;
 pub(super) use self::amount::Reading;
@@ -25,7 +24,10 @@ use self::heading::Role;
 pub(super) use self::merge::put_into;
 use self::reader::Reader;
 pub use self::unit::Unit;
-use super::files::{Fault, Kind};
+use super::cause::Cause;
+use super::files::{Fault, Field, Kind};
+pub use super::halls::HallMapping;
+use super::sheet::{self, Content, Sheet, is_hangul};
 
 /// Hints for parsing an ambiguous price table.
 #[derive(Debug, Default, clap::Args)]
@@ -38,10 +40,15 @@ pub struct Hints {
     pub decimal: Option<Decimal>,
 }
 
-/// The columns and unit of a price table, where they are not evident. A column is given by its heading, or by its
+/// The sheets, columns and unit of the tables, where they are not evident. A column is given by its heading, or by its
 /// number from 1.
-#[derive(Debug, Default, clap::Args)]
+#[derive(Debug, Clone, Default, clap::Args)]
 pub struct Mapping {
+    #[command(flatten)]
+    pub hall: HallMapping,
+    /// Sheet with the prices, in a workbook that has several.
+    #[arg(long, value_name = "NAME", requires = "prices")]
+    pub prices_sheet: Option<String>,
     /// Column with the categories or seats: its heading, or its number from 1.
     #[arg(long, value_name = "COLUMN", requires = "prices")]
     pub name_column: Option<String>,
@@ -73,6 +80,10 @@ impl Priced {
         }
     }
 
+    fn noun(&self) -> &'static str {
+        if matches!(self, Self::Seat(_)) { "seat" } else { "category" }
+    }
+
     fn may_stand_in(&self, column: Role) -> bool {
         !matches!((self, column), (Self::Category(_), Role::Seat) | (Self::Seat(_), Role::Category))
     }
@@ -80,10 +91,7 @@ impl Priced {
 
 impl fmt::Display for Priced {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Category(name) => write!(f, "category `{name}`"),
-            Self::Seat(seat) => write!(f, "seat `{seat}`"),
-        }
+        write!(f, "{} `{}`", self.noun(), self.name())
     }
 }
 
@@ -135,15 +143,14 @@ impl Names {
         if found.iter().any(|one| one.name() == name) {
             found.retain(|one| one.name() == name);
         }
-        let problem = match found[..] {
-            [one] => return Ok(one.clone()),
-            [] => format!("the plan has no category and no seat `{name}`"),
-            [one, other, ..] => format!(
-                "`{name}` can be {one} or {other}: use the exact spelling, under the heading `category` or \
-                 `seat`"
-            ),
-        };
-        Err(Fault::of_prices(Kind::Name, problem))
+        match found[..] {
+            [one] => Ok(one.clone()),
+            [] => Err(Fault::new(Cause::UnknownName, &[&name])),
+            [one, other, ..] => Err(Fault::new(
+                Cause::AmbiguousName,
+                &[&name, &one.noun(), &one.name(), &other.noun(), &other.name()],
+            )),
+        }
     }
 }
 
@@ -167,30 +174,22 @@ impl Read {
 pub(super) fn read(bytes: &[u8], plan: &Plan, hints: &Hints, mapping: &Mapping) -> Read {
     let reader =
         Reader { names: Names::of(plan), hints, mapping, of_plan: currencies(plan).first().copied() };
-    let unread = |problem| Fault::of_prices(Kind::Encoding, problem);
-    match text_file::decode(bytes.to_vec()) {
-        Ok(text) => reader.read(&text),
-        // Excel's plain CSV has the encoding of its Windows. The plan's names show which that was.
-        Err(text_file::NO_UTF_8) => {
+    match sheet::open(bytes, mapping.prices_sheet.as_deref(), Field::PricesSheet) {
+        Ok(Content::Text(sheet)) => reader.read(&sheet),
+        // The plan's names show which encoding it is.
+        Ok(Content::Legacy) => {
             // Korean headings that are read as Western text would lose their unit and give no error.
             let encodings: &[_] = if is_korean(bytes) { &[EUC_KR] } else { &[WINDOWS_1252, EUC_KR] };
-            let tried = encodings.iter().map(|encoding| reader.read(&encoding.decode(bytes).0));
+            let tried = encodings.iter().map(|encoding| reader.read(&Sheet::of(&encoding.decode(bytes).0)));
             let mut read =
                 tried.min_by_key(|read| (read.lines.is_empty(), read.faults.len())).unwrap_or_default();
             if read.faults.iter().any(|fault| fault.kind == Kind::Name) {
-                read.faults.push(unread(
-                    "this is not UTF-8, and was tried as Korean (CP949) and Western (Windows-1252): if \
-                     names look wrong, save it as \"CSV UTF-8\"",
-                ));
+                read.faults.push(Fault::new(Cause::TriedEncodings, &[]));
             }
             read
         }
-        Err(problem) => Read::failed(unread(problem)),
+        Err(fault) => Read::failed(fault),
     }
-}
-
-fn is_hangul(c: char) -> bool {
-    ('가'..='힣').contains(&c)
 }
 
 /// An accented letter may decode as one Korean syllable, but hardly as a word.
@@ -207,4 +206,4 @@ fn currencies(plan: &Plan) -> BTreeSet<&str> {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

@@ -13,7 +13,7 @@ use usher_http::auth::{Keys, Right};
 use usher_http::body::{LARGE, Query};
 use usher_http::problem::Problem;
 use usher_import::files::Understood;
-use usher_import::prices::{Decimal, Hints, Mapping, Unit};
+use usher_import::prices::{Decimal, HallMapping, Hints, Mapping, Unit};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
@@ -34,10 +34,18 @@ pub(super) fn routes(keys: Keys) -> OpenApiRouter {
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct PlanCheckBody {
-    /// The plan file, base64-encoded.
+    /// The plan file (JSON, CSV or xlsx), base64-encoded.
     plan: String,
-    /// The price table (CSV), base64-encoded. Amounts are in major units, unless `unit` is set.
+    /// Name of a hall that is read from a table.
+    hall_name: Option<String>,
+    /// Sheet with the hall, in a workbook that has several.
+    plan_sheet: Option<String>,
+    /// Columns of a seat list, each as `ROLE=COLUMN`, such as `row=2`.
+    plan_columns: Option<Vec<String>>,
+    /// The price table (CSV or xlsx), base64-encoded. Amounts are in major units, unless `unit` is set.
     prices: Option<String>,
+    /// Sheet with the prices, in a workbook that has several.
+    prices_sheet: Option<String>,
     /// Currency of the price table, if neither the table nor the plan specifies one.
     #[schema(example = "EUR")]
     currency: Option<String>,
@@ -65,11 +73,21 @@ async fn check_plan(
 ) -> Result<Response, Problem> {
     checks.keys.caller(request.headers())?.with(Right::Manage, None)?;
     let turn = checks.turn.lock_owned().await;
-    let PlanCheckBody { plan, prices, currency, decimal, name_column, price_columns, type_column, unit } =
-        body_of::<_, LARGE>(request).await?;
-    let hints = Hints { currency, decimal };
-    let mapping =
-        Mapping { name_column, price_columns: price_columns.unwrap_or_default(), type_column, unit };
+    let body: PlanCheckBody = body_of::<_, LARGE>(request).await?;
+    let hints = Hints { currency: body.currency, decimal: body.decimal };
+    let mapping = Mapping {
+        hall: HallMapping {
+            hall_name: body.hall_name,
+            plan_sheet: body.plan_sheet,
+            plan_columns: body.plan_columns.unwrap_or_default(),
+        },
+        prices_sheet: body.prices_sheet,
+        name_column: body.name_column,
+        price_columns: body.price_columns.unwrap_or_default(),
+        type_column: body.type_column,
+        unit: body.unit,
+    };
+    let (plan, prices) = (body.plan, body.prices);
     let checking = tokio::task::spawn_blocking(move || {
         let _turn = turn;
         let bytes =

@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 use usher_events::plan::Money;
 
 use super::Unit;
-use crate::files::{Fault, Kind};
+use crate::cause::Cause;
+use crate::files::Fault;
 
 /// What groups thousands wherever it stands.
 const GAPS: [char; 6] = [' ', '\u{a0}', '\u{202f}', '\u{2009}', '\'', '’'];
@@ -27,10 +28,7 @@ pub(crate) struct Reading {
 }
 
 fn no_amount(text: &str) -> Fault {
-    Fault::of_prices(
-        Kind::Amount,
-        format!("`{text}` is not an amount: expected one like 50 or 19.50, and 0 for free"),
-    )
+    Fault::new(Cause::NotAnAmount, &[&text])
 }
 
 /// A cell's number, with the currency that stands before or after it.
@@ -78,14 +76,13 @@ pub(super) fn currency(said: &[&str], usual: Option<&str>) -> Result<String, Fau
     let said: Vec<&str> = said.iter().copied().filter(|sign| !sign.is_empty()).collect();
     let mut fitting = said.first().copied().or(usual).map(codes).unwrap_or_default();
     fitting.retain(|code| said.iter().all(|sign| codes(sign).contains(code)));
-    let problem = match (&fitting[..], &said[..]) {
+    let fault = match (&fitting[..], &said[..]) {
         ([one], _) => return Ok(one.clone()),
-        ([], [one]) => format!("`{one}` is not a currency: expected a code like EUR"),
-        ([], [_, ..]) => format!("`{}` are not the same currency", said.join("` and `")),
-        _ => "the currency is not known: name it by its code, in the table or as `currency`".to_owned(),
+        ([], [one]) => Fault::new(Cause::NotACurrency, &[one]),
+        ([], [one, others @ ..]) => Fault::new(Cause::DifferentCurrencies, &[one, &others.join(", ")]),
+        _ => Fault::new(Cause::NoCurrency, &[]),
     };
-    let usual = fitting.into_iter().find(|code| Some(code.as_str()) == usual);
-    usual.ok_or_else(|| Fault::of_prices(Kind::Currency, problem))
+    fitting.into_iter().find(|code| Some(code.as_str()) == usual).ok_or(fault)
 }
 
 /// What `number` is, unless that depends on a decimal mark that nobody has `said`.
@@ -104,18 +101,15 @@ pub(super) fn read(number: &str, currency: &str, said: Option<Decimal>, unit: Un
     if doubtful.is_some() && said.is_none() {
         let mut meant: Vec<String> = readings.iter().map(|one| one.price.to_string()).collect();
         meant.resize(2, "have too many decimals".to_owned());
-        let meant = meant.join(" or ");
-        let problem =
-            format!("`{number}` can be {meant}: remove the thousands separator, or specify `decimal`");
-        return Err(Fault { readings, ..Fault::of_prices(Kind::Ambiguous, problem) });
+        return Err(Fault {
+            readings,
+            ..Fault::new(Cause::AmbiguousAmount, &[&number, &meant.join(" or ")])
+        });
     }
     readings.pop().map(|reading| reading.price).ok_or_else(|| {
         let mark =
             said.map_or("", |said| if said == Decimal::Comma { " after a comma" } else { " after a point" });
-        Fault::of_prices(
-            Kind::Amount,
-            format!("`{number}` is not an amount of {currency}, with {digits} decimals{mark}"),
-        )
+        Fault::new(Cause::WrongDecimals, &[&number, &currency, &digits, &mark])
     })
 }
 

@@ -3,10 +3,12 @@
 use std::collections::HashSet;
 
 use super::heading::{self, Role};
-use super::table::{Row, Table};
+use super::table::Table;
 use super::unit::{self, Unit};
 use super::{Mapping, Names, amount, folded};
-use crate::files::{Candidate, Fault, Field, Kind};
+use crate::cause::Cause;
+use crate::files::{Candidate, Fault, Field};
+use crate::sheet::{Row, is_hangul};
 
 pub(super) struct Column<'a> {
     pub(super) at: usize,
@@ -83,8 +85,8 @@ impl<'a> Layout<'a> {
         }
         layout.ticket_type = layout.ticket_type.or_else(|| layout.find_ticket_type());
         if layout.ticket_type.is_some() && layout.prices.len() > 1 {
-            let problem = "a table with a column of ticket types has one column of prices";
-            return Err(layout.ask(Field::PriceColumns, problem, &layout.prices));
+            let fault = Fault::new(Cause::OnePriceColumn, &[]);
+            return Err(layout.ask(Field::PriceColumns, fault, &layout.prices));
         }
         let has_currencies = |column: &&Column<'_>| match column.role {
             Role::Currency => true,
@@ -106,9 +108,9 @@ impl<'a> Layout<'a> {
         self.table.head.iter().chain(&self.table.rows).next().map_or(1, |row| row.line)
     }
 
-    fn ask(&self, field: Field, problem: &str, among: &[&Column<'_>]) -> Fault {
+    fn ask(&self, field: Field, fault: Fault, among: &[&Column<'_>]) -> Fault {
         let candidates = among.iter().map(|column| column.candidate(field)).collect();
-        Fault::asking(Kind::Column, problem, candidates).at(self.line())
+        fault.among(candidates).at(self.line())
     }
 
     /// The column with this number or heading.
@@ -121,12 +123,8 @@ impl<'a> Layout<'a> {
         };
         match Vec::from_iter(unused.iter().copied().filter(is_meant))[..] {
             [one] => Ok(one),
-            [] => Err(self.ask(
-                field,
-                &format!("there is no column `{wanted}`, or it is chosen twice"),
-                &unused,
-            )),
-            ref several => Err(self.ask(field, &format!("several columns are headed `{wanted}`"), several)),
+            [] => Err(self.ask(field, Fault::new(Cause::UnknownColumn, &[&wanted]), &unused)),
+            ref several => Err(self.ask(field, Fault::new(Cause::SameHeading, &[&wanted]), several)),
         }
     }
 
@@ -151,7 +149,7 @@ impl<'a> Layout<'a> {
         found.sort_by_key(|column| column.role != Role::Category);
         if matches!(found[..], [one, other, ..] if one.role != Role::Category || other.role == Role::Category)
         {
-            return Err(self.ask(Field::NameColumn, "several columns have categories or seats", &found));
+            return Err(self.ask(Field::NameColumn, Fault::new(Cause::WhichNames, &[]), &found));
         }
         seats.append(&mut found);
         if seats.is_empty() {
@@ -160,7 +158,7 @@ impl<'a> Layout<'a> {
             seats.extend(likely.into_iter().find(|column| !column.cells.is_empty()));
         }
         if seats.is_empty() {
-            return Err(self.ask(Field::NameColumn, "no column has categories or seats", &unused));
+            return Err(self.ask(Field::NameColumn, Fault::new(Cause::NoNameColumn, &[]), &unused));
         }
         Ok(seats)
     }
@@ -189,9 +187,9 @@ impl<'a> Layout<'a> {
             column.role == Role::TypePrice && seen.insert(heading::type_words(column.heading))
         };
         match found[..] {
-            [] => Err(self.ask(Field::PriceColumns, "no column has prices", &unused)),
+            [] => Err(self.ask(Field::PriceColumns, Fault::new(Cause::NoPriceColumn, &[]), &unused)),
             [one] if matches!(one.role, Role::Category | Role::Type) => {
-                Err(self.ask(Field::PriceColumns, "no column has prices", &unused))
+                Err(self.ask(Field::PriceColumns, Fault::new(Cause::NoPriceColumn, &[]), &unused))
             }
             [_] => Ok(found),
             _ if found.iter().all(&mut is_new_type) => Ok(found),
@@ -204,14 +202,11 @@ impl<'a> Layout<'a> {
         let Some(row) =
             unheaded.and_then(|column| self.table.rows.iter().find(|row| !row.cell(column.at).is_empty()))
         else {
-            let problem = "there are several columns of amounts: choose one, or one for each ticket type";
-            return self.ask(Field::PriceColumns, problem, found);
+            let fault = Fault::new(Cause::WhichPrices, &[]);
+            return self.ask(Field::PriceColumns, fault, found);
         };
-        let problem = format!(
-            "`{}`: expected one amount; one with a comma needs quotes, and other columns need headings",
-            self.table.text(row)
-        );
-        self.ask(Field::PriceColumns, &problem, found).at(row.line)
+        let fault = Fault::new(Cause::UnheadedAmounts, &[&self.table.text(row)]);
+        self.ask(Field::PriceColumns, fault, found).at(row.line)
     }
 
     /// `Type` may as well be a type of seat, so the cells decide too.
@@ -243,12 +238,10 @@ impl<'a> Layout<'a> {
         for column in &self.prices {
             let mut name = heading::type_name(column.heading);
             if name.is_empty() && types.is_empty() && !column.heading.is_empty() {
-                name.push_str(if column.heading.contains(super::is_hangul) { "일반" } else { "Standard" });
+                name.push_str(if column.heading.contains(is_hangul) { "일반" } else { "Standard" });
             }
             if name.is_empty() || types.iter().any(|other| folded(other) == folded(&name)) {
-                let problem =
-                    format!("column {} needs the name of its own ticket type as its heading", column.at + 1);
-                return Err(Fault::of_prices(Kind::Table, problem).at(self.line()));
+                return Err(Fault::new(Cause::UnnamedType, &[&(column.at + 1)]).at(self.line()));
             }
             types.push(name);
         }
@@ -280,8 +273,7 @@ impl<'a> Layout<'a> {
         let headed: Vec<_> =
             self.prices.iter().filter_map(|column| unit::in_heading(column.heading)).collect();
         if let Some([(_, one), (_, other)]) = headed.array_windows().find(|[one, other]| one.0 != other.0) {
-            let problem = format!("the columns have different units, `{one}` and `{other}`: use one for all");
-            return Err(Fault::of_prices(Kind::Table, problem).at(self.line()));
+            return Err(Fault::new(Cause::MixedUnits, &[one, other]).at(self.line()));
         }
         if let Some(unit) = chosen {
             return Ok(unit);
@@ -303,8 +295,7 @@ impl<'a> Layout<'a> {
             value: value.to_owned(),
             label: label.to_owned(),
         });
-        let problem = format!("amounts in `{text}` are read only if you confirm the unit");
-        Err(Fault::asking(Kind::Unit, &problem, candidates.collect()).at(line))
+        Err(Fault::new(Cause::WhichUnit, &[&text]).among(candidates.collect()).at(line))
     }
 
     /// `Prime,19,50` must not cost 19, unless the next column is known to hold numbers.
@@ -319,10 +310,7 @@ impl<'a> Layout<'a> {
             let is_text = |column: &Column<'_>| matches!(column.role, Role::Note | Role::Currency);
             let is_stray = self.columns.get(column.at + 1).is_some_and(is_text) && !amount.contains('.');
             if may_go_on && (is_wider || is_stray || next.starts_with("00")) {
-                let problem = format!(
-                    "`{amount},{next}` can be one amount or two cells: quote it, or separate cells by semicolons"
-                );
-                return Err(Fault::of_prices(Kind::Table, problem));
+                return Err(Fault::new(Cause::UnquotedComma, &[&amount, &next]));
             }
         }
         Ok(())

@@ -25,6 +25,8 @@ const CATEGORIES: &str = "category categories class grade tier level band zone s
     preiskategorie preisgruppe 등급 구분 구역";
 const PRICES: &str =
     "amount price prices cost fare preis preise betrag prix 가격 금액 요금 판매가 정가 단가 관람료";
+pub(crate) const TOTALS: &str =
+    "total totals subtotal grandtotal sum summe gesamt 합계 총계 소계 계 총합 총액";
 const TYPES: &str = "type tickettype ticketart tarif 권종 대상";
 const NOTES: &str =
     "note notes comment comments description remark remarks bemerkung beschreibung 비고 설명 메모";
@@ -53,7 +55,7 @@ const WHOLE_HEADINGS: [(Role, &str); 6] = [
 ];
 
 /// The words of `text`, in lower case. `priceCents` has two.
-pub(super) fn words(text: &str) -> Vec<String> {
+pub(crate) fn words(text: &str) -> Vec<String> {
     let (mut spaced, mut after_lower) = (String::new(), false);
     for c in text.chars() {
         if after_lower && c.is_uppercase() {
@@ -65,7 +67,7 @@ pub(super) fn words(text: &str) -> Vec<String> {
     folded(&spaced).split_whitespace().map(str::to_owned).collect()
 }
 
-pub(super) fn is_among(word: &str, known: &str) -> bool {
+pub(crate) fn is_among(word: &str, known: &str) -> bool {
     known.split(' ').any(|known| known == word)
 }
 

@@ -4,7 +4,8 @@ use usher_events::plan::Plan;
 use usher_events::prices::TicketType;
 
 use super::{PriceLine, Priced, Read, currencies, folded};
-use crate::files::{Fault, Kind};
+use crate::cause::Cause;
+use crate::files::Fault;
 
 /// The plan with the table's prices. Categories and seats that the table does not name keep theirs.
 pub(crate) fn put_into(mut plan: Plan, read: &Read) -> Result<Plan, Fault> {
@@ -23,12 +24,9 @@ pub(crate) fn put_into(mut plan: Plan, read: &Read) -> Result<Plan, Fault> {
         types.into_iter().enumerate().filter(|(nth, one)| *nth == 0 || !one.category_prices.is_empty());
     plan.details.ticket_types = sold.map(|(_, one)| one).collect();
     if let [one, other, ..] = Vec::from_iter(currencies(&plan))[..] {
-        return Err(Fault::of_prices(
-            Kind::Currency,
-            format!("the hall would have prices in {one} and in {other}"),
-        ));
+        return Err(Fault::new(Cause::TwoCurrencies, &[&one, &other]));
     }
-    plan.check().map_err(|fault| Fault::of_prices(Kind::Plan, fault.to_string()))?;
+    plan.check().map_err(Fault::of_plan)?;
     Ok(plan)
 }
 
@@ -45,11 +43,7 @@ fn ticket_types(old: &[TicketType], read: &Read) -> Result<Vec<TicketType>, Faul
         && !is(default, first)
         && (is_alone || others.iter().any(|other| is(other, first)))
     {
-        let problem = format!(
-            "the table starts with `{first}`, but the plan's default ticket type is `{}`",
-            default.name
-        );
-        return Err(Fault::of_prices(Kind::Table, problem + ": list every type, with the default first"));
+        return Err(Fault::new(Cause::OtherDefault, &[first, &default.name]));
     }
     if is_alone {
         return Ok(old.to_vec());

@@ -5,9 +5,11 @@ use std::collections::HashMap;
 use usher_events::plan::Money;
 
 use super::columns::{self, Column, Layout};
-use super::table::{Row, Table};
+use super::table::Table;
 use super::{Hints, Mapping, Names, PriceLine, Priced, Read, Unit, amount, folded};
-use crate::files::{Fault, Kind, MOST_FAULTS};
+use crate::cause::Cause;
+use crate::files::{Fault, MOST_FAULTS};
+use crate::sheet::{Row, Sheet};
 
 /// As many as a plan may have.
 const MOST_TYPES: usize = 20;
@@ -21,12 +23,12 @@ pub(super) struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    pub(super) fn read(&self, text: &str) -> Read {
-        self.read_rows(text).unwrap_or_else(Read::failed)
+    pub(super) fn read(&self, sheet: &Sheet) -> Read {
+        self.read_rows(sheet).unwrap_or_else(Read::failed)
     }
 
-    fn read_rows(&self, text: &str) -> Result<Read, Fault> {
-        let table = Table::read(text, &self.names)?;
+    fn read_rows(&self, sheet: &Sheet) -> Result<Read, Fault> {
+        let table = Table::read(sheet, &self.names)?;
         let columns = columns::all(&table, &self.names);
         let layout = Layout::of(&table, &columns, &self.names, self.mapping)?;
         let ignored = table.notes.iter().map(|note| note.line).collect();
@@ -75,7 +77,7 @@ impl Rows<'_> {
         self.layout.check_commas(row)?;
         let first = self.row_type(row, &of)?;
         if let Some(before) = self.seen.insert((of.clone(), first), row.line) {
-            return Err(Fault::of_prices(Kind::Twice, format!("{of} is in line {before} too")));
+            return Err(Fault::new(Cause::PricedTwice, &[&of.noun(), &of.name(), &before]));
         }
         let mut prices: Vec<(usize, Money)> = Vec::new();
         for (nth, column) in (first..).zip(&self.layout.prices) {
@@ -104,10 +106,7 @@ impl Rows<'_> {
         let found = match (self.layout.name(row), self.above.take()) {
             // A cell that is merged across a category's ticket types is saved in the first row only.
             (("", _), Some(above)) if self.layout.ticket_type.is_some() => above,
-            (("", _), _) => {
-                let problem = format!("`{}`: expected a category or seat", self.table.text(row));
-                return Err(Fault::of_prices(Kind::Table, problem));
-            }
+            (("", _), _) => return Err(Fault::new(Cause::NoName, &[&self.table.text(row)])),
             ((name, role), _) => self.reader.names.find(name, role)?,
         };
         Ok(self.above.insert(found).clone())
@@ -118,18 +117,17 @@ impl Rows<'_> {
         let Some(column) = self.layout.ticket_type else { return Ok(0) };
         let (name, types) = (row.cell(column.at), &mut self.read.types);
         let known = types.iter().position(|known| folded(known) == folded(name));
-        let problem = match (of, known) {
-            (Priced::Seat(_), _) if name.is_empty() => return Ok(0),
-            (Priced::Seat(_), _) => return Err(one_price(of)),
-            (_, Some(nth)) => return Ok(nth),
-            _ if name.is_empty() => format!("{of} has no ticket type"),
-            _ if types.len() == MOST_TYPES => format!("there are more than {MOST_TYPES} ticket types"),
+        match (of, known) {
+            (Priced::Seat(_), _) if name.is_empty() => Ok(0),
+            (Priced::Seat(_), _) => Err(one_price(of)),
+            (_, Some(nth)) => Ok(nth),
+            _ if name.is_empty() => Err(Fault::new(Cause::NoType, &[&of.name()])),
+            _ if types.len() == MOST_TYPES => Err(Fault::new(Cause::TooManyTypes, &[&MOST_TYPES])),
             _ => {
                 types.push(name.to_owned());
-                return Ok(types.len() - 1);
+                Ok(types.len() - 1)
             }
-        };
-        Err(Fault::of_prices(Kind::Table, problem))
+        }
     }
 
     fn price(&self, row: &Row, column: &Column<'_>) -> Result<Money, Fault> {
@@ -150,11 +148,10 @@ impl Rows<'_> {
     /// Without a price, the default type would still be sold.
     fn no_default(&self, of: &Priced) -> Fault {
         let default = self.read.types.first().map_or("", String::as_str);
-        let problem = format!("{of} needs a price for `{default}`: the first ticket type is sold everywhere");
-        Fault::of_prices(Kind::Amount, problem)
+        Fault::new(Cause::NoDefaultPrice, &[&of.noun(), &of.name(), &default])
     }
 }
 
 fn one_price(seat: &Priced) -> Fault {
-    Fault::of_prices(Kind::Table, format!("{seat} has one price for all ticket types: give it only once"))
+    Fault::new(Cause::SeatWithTypes, &[&seat.name()])
 }

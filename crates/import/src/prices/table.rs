@@ -1,45 +1,16 @@
 //! Splits a table into its heading, its rows of prices, and the titles, totals and footnotes around them.
 
-use usher_events::plan::MAX_SEATS;
-
-use super::heading::{self, Role};
+use super::heading::{self, Role, TOTALS};
 use super::{Names, amount};
-use crate::files::{Fault, Kind};
+use crate::cause::Cause;
+use crate::files::Fault;
+use crate::sheet::{Row, SAMPLE, Sheet};
 
-const SEPARATORS: [u8; 4] = *b"|,;\t";
-/// So many rows show which of them a table has.
-const SAMPLE: usize = 50;
-/// One for each seat, and as many for categories.
-const MOST_ROWS: usize = 2 * MAX_SEATS;
 const MOST_COLUMNS: usize = 100;
-const TOTALS: &str = "total totals subtotal grandtotal sum summe gesamt 합계 총계 소계 계 총합 총액";
 const WORD_BREAKS: [char; 6] = [' ', ',', ';', '\t', '|', ':'];
 const FOOTNOTE_MARKS: [char; 5] = ['※', '*', '#', '†', '('];
 
-/// A row that is not empty.
-pub(super) struct Row {
-    pub(super) line: usize,
-    cells: csv::StringRecord,
-}
-
 impl Row {
-    pub(super) fn cell(&self, at: usize) -> &str {
-        self.cells.get(at).unwrap_or("")
-    }
-
-    pub(super) fn len(&self) -> usize {
-        self.cells.len()
-    }
-
-    fn filled(&self) -> impl Iterator<Item = &str> {
-        self.cells.iter().filter(|cell| !cell.is_empty())
-    }
-
-    /// Without the empty cells at its end.
-    fn width(&self) -> usize {
-        self.len() - self.cells.iter().rev().take_while(|cell| cell.is_empty()).count()
-    }
-
     pub(super) fn is_named(&self, names: &Names) -> bool {
         self.filled().any(|cell| names.has(cell))
     }
@@ -99,19 +70,6 @@ impl Row {
     }
 }
 
-fn rows(text: &str, separator: u8) -> impl Iterator<Item = Row> {
-    let mut reader = csv::ReaderBuilder::new();
-    reader.delimiter(separator).has_headers(false).flexible(true).trim(csv::Trim::All);
-    // Text in memory with rows of any length has no faults to the reader.
-    let rows = reader.from_reader(text.as_bytes()).into_records().flatten().map(|cells| {
-        // A record begins with the empty lines before it.
-        let (line, byte) = cells.position().map_or((1, 0), |at| (at.line() as usize, at.byte() as usize));
-        let empty = text.as_bytes().iter().skip(byte).take_while(|b| **b == b'\n').count();
-        Row { line: line + empty, cells }
-    });
-    rows.filter(|row| row.filled().next().is_some())
-}
-
 /// A title, total or footnote. It has no price, but may name the currency or unit.
 pub(super) struct Note {
     pub(super) line: usize,
@@ -128,23 +86,10 @@ pub(super) struct Table {
     pub(super) notes: Vec<Note>,
 }
 
-fn fault(problem: impl Into<String>) -> Fault {
-    Fault::of_prices(Kind::Table, problem)
-}
-
 impl Table {
-    pub(super) fn read(text: &str, names: &Names) -> Result<Self, Fault> {
-        let text = text.replace("\r\n", "\n").replace('\r', "\n");
-        let fit = |separator: &u8| {
-            let split = || rows(&text, *separator).take(SAMPLE).filter(|row| row.len() > 1);
-            (split().filter(|row| row.is_named(names)).count(), split().count())
-        };
-        let separator = SEPARATORS.into_iter().max_by_key(fit).unwrap_or(b',');
-        let mut above: Vec<Row> = rows(&text, separator).take(MOST_ROWS + 1).collect();
+    pub(super) fn read(sheet: &Sheet, names: &Names) -> Result<Self, Fault> {
+        let (separator, mut above) = sheet.rows(MOST_COLUMNS, |row| row.is_named(names))?;
         let width = above.iter().map(Row::width).max().unwrap_or(0);
-        if above.len() > MOST_ROWS || width > MOST_COLUMNS {
-            return Err(fault(format!("the table has more than {MOST_ROWS} rows or {MOST_COLUMNS} columns")));
-        }
         let (first, has_head) = start(&above, names);
         let below = above.split_off(first);
         let head = above.pop_if(|_| has_head);
@@ -156,16 +101,13 @@ impl Table {
             table.add(row, names)?;
         }
         if table.rows.is_empty() {
-            return Err(fault(
-                "there is no price: expected rows of a category or seat and an amount, like `Prime;50`",
-            ));
+            return Err(Fault::new(Cause::NoPrices, &[]));
         }
         let is_named = |row: &&Row| row.is_named(names);
         if let Some(head) = table.head.as_ref().filter(is_named)
             && !table.rows.iter().any(|row| is_named(&row))
         {
-            return Err(fault("the categories are columns: transpose the table, so that each has a row")
-                .at(head.line));
+            return Err(Fault::new(Cause::Transposed, &[]).at(head.line));
         }
         Ok(table)
     }
@@ -175,7 +117,7 @@ impl Table {
             return Ok(());
         }
         if !names.has(row.cell(0)) && !row.has_amount() && row.is_surely_heading(names) {
-            return Err(fault("another table with other headings starts here: keep only one").at(row.line));
+            return Err(Fault::new(Cause::SecondTable, &[]).at(row.line));
         }
         if row.is_total(names) || row.is_footnote(names) {
             self.note(&row, false);

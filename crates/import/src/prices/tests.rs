@@ -43,7 +43,7 @@ fn mapped(table: &str, currency: &str, mapping: &Mapping) -> String {
 }
 
 /// A table with `|` between its cells, as spreadsheets save it: with each separator, line ending and encoding.
-fn variants(table: &str) -> Vec<Vec<u8>> {
+pub(crate) fn variants(table: &str) -> Vec<Vec<u8>> {
     let mut variants = Vec::new();
     for (separator, ending) in [(b',', "\r\n"), (b';', "\n"), (b'\t', "\r")] {
         let mut writer =
@@ -104,7 +104,10 @@ fn a_table_with_a_fault_gives_no_price_and_names_line_and_cause() {
         ("Prime;$5", "line 1: `$` and `EUR` are not the same"),
         ("category;price (cents)\nPrime;500", "line 1: amounts in `cents`"),
         ("category;price;price reduced\nPrime;5;4", "line 1: there are several columns"),
-        ("PK\u{3}\u{4}", "this is a workbook"),
+        (
+            "PK\u{3}\u{4}",
+            if cfg!(feature = "xlsx") { "this is not a readable xlsx" } else { "this is a workbook" },
+        ),
         ("", "there is no price"),
     ] {
         let told = told(table, "EUR", None);

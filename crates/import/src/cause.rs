@@ -1,0 +1,165 @@
+//! Every reason to reject a file. The console translates them in `web/console/file-causes.js`.
+
+use serde::Serialize;
+
+use crate::files::Kind;
+
+macro_rules! causes {
+    ($($kind:ident { $($cause:ident => $template:literal,)* })*) => {
+        /// The cause of an error, for clients that write their own messages.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+        #[serde(rename_all = "kebab-case")]
+        #[schema(as = FileFaultCause)]
+        pub(crate) enum Cause {
+            $($($cause,)*)*
+        }
+
+        const CAUSES: &[Cause] = &[$($(Cause::$cause,)*)*];
+
+        impl Cause {
+            pub(crate) fn kind(self) -> Kind {
+                match self {
+                    $($(Self::$cause)|* => Kind::$kind,)*
+                }
+            }
+
+            /// The message. Each `{}` stands for the next value.
+            fn template(self) -> &'static str {
+                match self {
+                    $($(Self::$cause => $template,)*)*
+                }
+            }
+        }
+    };
+}
+
+causes! {
+    Encoding {
+        Unsupported => "this is {}, which is not supported: use a table (CSV or xlsx) or, for a hall, pretix's \
+            seating plan JSON",
+        OldWorkbook => "this is an xls workbook, or has a password: save it as xlsx without one, or as CSV",
+        ReducedBuild => "this is a workbook, which this build cannot read: save it as CSV, or use the full build, \
+            `cargo build --release`",
+        BrokenWorkbook => "this is not a readable xlsx workbook ({}): save it as xlsx or CSV",
+        UnknownEncoding => "the text encoding is not supported: save the file as UTF-8",
+        TriedEncodings => "this is not UTF-8, and was tried as Korean (CP949) and Western (Windows-1252): if names \
+            look wrong, save it as \"CSV UTF-8\"",
+    }
+    Table {
+        FileTooLarge => "the file is larger than {} MB",
+        WorkbookTooLarge => "the workbook is too large when unpacked: copy the table into a new one, or save it as CSV",
+        TableTooLarge => "the table has more than {} rows or {} columns, or too many cells",
+        CellError => "cell {} has the error {}",
+        Uncalculated => "cell {} has a formula without a result: open and save the workbook in a spreadsheet",
+        NoPrices => "there is no price: expected rows of a category or seat and an amount, like `Prime;50`",
+        Transposed => "the categories are columns: transpose the table, so that each has a row",
+        SecondTable => "another table with other headings starts here: keep only one",
+        NoName => "`{}`: expected a category or seat",
+        NoType => "category `{}` has no ticket type",
+        TooManyTypes => "there are more than {} ticket types",
+        SeatWithTypes => "seat `{}` has one price for all ticket types: give it only once",
+        UnnamedType => "column {} needs the name of its own ticket type as its heading",
+        OtherDefault => "the table starts with `{}`, but the plan's default ticket type is `{}`: list every type, \
+            with the default first",
+        MixedUnits => "the columns have different units, `{}` and `{}`: use one for all",
+        UnquotedComma => "`{},{}` can be one amount or two cells: quote it, or separate cells by semicolons",
+        NotAHall => "no seats were found: expected a row for each seat under the headings `Row` and `Seat`, or a \
+            grid of seats like `A1`",
+        SeatCounts => "these look like seat counts or ranges: list every seat, or make the hall in the console",
+        EmptyCell => "the cell under `{}` is empty: fill it in every row, also where cells are merged",
+        StrayCell => "`{}` has no heading: quote cells that contain the separator",
+        BadRow => "`{}` is not a row name",
+        BadSeat => "`{}` is not a seat: expected one like `A7`, or a number like `7` beside its row's name",
+        BadKind => "`{}` is not a kind of seat: expected wheelchair, companion, restricted view, house, blocked or \
+            nothing",
+        BadFlag => "`{}` under `{}` is neither yes nor no",
+        BadCoordinate => "`{}` is not a coordinate: expected a number like 120 or 12.5",
+        SamePosition => "this seat has the same position as the one in line {}",
+        UnclearMark => "`{}` can be a seat or a gap: write the seat's category, and leave gaps empty",
+    }
+    Name {
+        UnknownName => "the plan has no category and no seat `{}`",
+        AmbiguousName => "`{}` can be {} `{}` or {} `{}`: use the exact spelling, under the heading `category` or \
+            `seat`",
+    }
+    Twice {
+        PricedTwice => "{} `{}` is in line {} too",
+        SeatTwice => "seat `{}` is in line {} too: if they are in different sections, list the seats with a \
+            `Section` column",
+    }
+    Amount {
+        NotAnAmount => "`{}` is not an amount: expected one like 50 or 19.50, and 0 for free",
+        WrongDecimals => "`{}` is not an amount of {}, with {} decimals{}",
+        NoDefaultPrice => "{} `{}` needs a price for `{}`: the first ticket type is sold everywhere",
+    }
+    Currency {
+        NotACurrency => "`{}` is not a currency: expected a code like EUR",
+        DifferentCurrencies => "`{}` and `{}` are not the same currency",
+        NoCurrency => "the currency is not known: name it by its code, in the table or as `currency`",
+        TwoCurrencies => "the hall would have prices in {} and in {}",
+    }
+    Ambiguous {
+        AmbiguousAmount => "`{}` can be {}: remove the thousands separator, or specify `decimal`",
+    }
+    Column {
+        UnknownColumn => "there is no column `{}`, or it is chosen twice",
+        SameHeading => "several columns are headed `{}`",
+        WhichNames => "several columns have categories or seats",
+        NoNameColumn => "no column has categories or seats",
+        WhichPrices => "there are several columns of amounts: choose one, or one for each ticket type",
+        NoPriceColumn => "no column has prices",
+        OnePriceColumn => "a table with a column of ticket types has one column of prices",
+        UnheadedAmounts => "`{}`: expected one amount; one with a comma needs quotes, and other columns need headings",
+        WhichHallColumn => "which column has each seat's {}?",
+        UnknownRole => "`{}`: expected ROLE=COLUMN, with one of the roles {}",
+    }
+    Sheet {
+        WhichSheet => "choose one of the workbook's sheets",
+    }
+    Unit {
+        WhichUnit => "amounts in `{}` are read only if you confirm the unit",
+    }
+    Plan {
+        Misplaced => "this would be ignored here: expected {\"seating\": {...}, \"details\": {\"category_prices\": ...}}",
+        NotJson => "this is not JSON: {}",
+        MissingField => "missing field `{}`",
+        UnknownField => "unknown field `{}`, expected {}",
+        NoSeats => "the plan has no seat",
+        TooManySeats => "the plan has {} seats, but the limit is {}",
+        DuplicateSeat => "duplicate seat `{}`",
+        DuplicateCategory => "duplicate category `{}`",
+        UnknownCategory => "unknown category `{}`",
+        StraySeat => "no seat `{}`",
+        StrayCategory => "no category `{}`",
+        ControlCharacter => "has the control character {}",
+        BadId => "expected a seat_guid of 1 to {} characters without control characters",
+        InvalidValue => "{}",
+    }
+}
+
+impl Cause {
+    pub(crate) fn message(self, values: &[String]) -> String {
+        let values = values.iter().map(String::as_str).chain(std::iter::repeat(""));
+        self.template().split("{}").zip(values).flat_map(<[&str; 2]>::from).collect()
+    }
+
+    /// The cause and values of a plan's error, which `usher-events` gives only as a message.
+    pub(crate) fn of_plan(message: &str) -> (Self, Vec<&str>) {
+        let mut causes = CAUSES.iter().filter(|cause| cause.kind() == Kind::Plan);
+        causes
+            .find_map(|cause| Some((*cause, cause.values_in(message)?)))
+            .unwrap_or((Self::InvalidValue, vec![message]))
+    }
+
+    fn values_in(self, message: &str) -> Option<Vec<&str>> {
+        let mut texts = self.template().split("{}");
+        let mut rest = message.strip_prefix(texts.next()?)?;
+        let mut values = Vec::new();
+        for text in texts {
+            let (value, after) = if text.is_empty() { (rest, "") } else { rest.split_once(text)? };
+            values.push(value);
+            rest = after;
+        }
+        rest.is_empty().then_some(values)
+    }
+}

@@ -1,0 +1,219 @@
+//! Makes a plan from a table: a list with a row for each seat, or a grid that looks like the hall.
+
+mod columns;
+mod grid;
+mod layout;
+mod list;
+
+use std::collections::{HashMap, HashSet};
+
+use serde::Serialize;
+use usher_events::ids::SeatId;
+use usher_events::plan::{Category, Front, MAX_SEATS, Plan, Point, SeatDetails, SeatKind, Seating, Size};
+use usher_events::text;
+
+use self::columns::Columns;
+use crate::cause::Cause;
+use crate::files::{Fault, MOST_FAULTS};
+use crate::sheet::Sheet;
+
+/// A grid has one for each seat of a row.
+const MOST_COLUMNS: usize = 1_000;
+const MOST_LABEL_CHARS: usize = 40;
+/// Ticket types and price tables need a category.
+const DEFAULT_CATEGORY: &str = "Standard";
+
+/// How to read a hall's table, where that is not evident.
+#[derive(Debug, Clone, Default, clap::Args)]
+pub struct HallMapping {
+    /// Name of a hall that is read from a table. Defaults to the file's name.
+    #[arg(long, value_name = "NAME")]
+    pub hall_name: Option<String>,
+    /// Sheet with the hall, in a workbook that has several.
+    #[arg(long, value_name = "NAME")]
+    pub plan_sheet: Option<String>,
+    /// Column of a seat list, by heading or number, such as `row=2`. Repeatable. The roles are floor, section,
+    /// row, seat, id, category, kind, wheelchair, blocked, x and y. `ROLE=none` ignores a role.
+    #[arg(long = "plan-column", value_name = "ROLE=COLUMN")]
+    pub plan_columns: Vec<String>,
+}
+
+/// The parts of a hall's table that were not used.
+#[derive(Debug, Default, Serialize, utoipa::ToSchema)]
+#[schema(as = IgnoredInHall)]
+pub(crate) struct Ignored {
+    /// Line numbers of titles, totals and footnotes.
+    pub(crate) lines: Vec<usize>,
+    /// Column headings.
+    pub(crate) columns: Vec<String>,
+}
+
+/// A seat as the table gives it.
+#[derive(Debug, Default)]
+struct Entry {
+    line: usize,
+    section: String,
+    row: String,
+    number: String,
+    /// Empty if the table has no ids.
+    id: String,
+    category: String,
+    kind: Option<SeatKind>,
+    is_blocked: bool,
+    position: Option<Point>,
+}
+
+/// What was read of a table.
+#[derive(Default)]
+struct Found {
+    entries: Vec<Entry>,
+    front: Option<Front>,
+    ignored: Ignored,
+    faults: Vec<Fault>,
+}
+
+impl Found {
+    fn add(&mut self, line: usize, entry: Result<Entry, Fault>) {
+        match entry {
+            Ok(entry) if self.entries.len() <= MAX_SEATS => self.entries.push(Entry { line, ..entry }),
+            Err(fault) if self.faults.len() < MOST_FAULTS => self.faults.push(fault.at(line)),
+            _ => {}
+        }
+    }
+}
+
+pub(crate) fn read(sheet: &Sheet, mapping: &HallMapping) -> Result<(Plan, Ignored), Vec<Fault>> {
+    let found = find_seats(sheet, mapping).map_err(|fault| vec![fault])?;
+    let Found { mut entries, front, ignored, faults } = found;
+    if entries.len() > MAX_SEATS {
+        return Err(vec![Fault::new(Cause::TooManySeats, &[&format!("{}+", entries.len()), &MAX_SEATS])]);
+    }
+    if !faults.is_empty() {
+        return Err(faults);
+    }
+    if entries.is_empty() {
+        return Err(vec![Fault::new(Cause::NotAHall, &[])]);
+    }
+    unify_spelling(&mut entries);
+    let ids = identify(&entries)?;
+    let mut details = SeatDetails::default();
+    for (entry, id) in entries.iter().zip(&ids) {
+        details.kinds.extend(entry.kind.map(|kind| (id.clone(), kind)));
+        details.blocked.extend(entry.is_blocked.then(|| (id.clone(), "not for sale".to_owned())));
+    }
+    // Without positions, the first rows are drawn at the top.
+    details.front = front.or(entries[0].position.is_none().then_some(Front::Top));
+    let mut seen = HashSet::new();
+    let categories = entries.iter().map(|entry| &entry.category).filter(|name| seen.insert(*name));
+    let seating = Seating {
+        name: mapping.hall_name.clone().unwrap_or_else(|| "Hall".to_owned()),
+        categories: categories.map(|name| Category { name: name.clone(), color: String::new() }).collect(),
+        zones: layout::zones(&entries, &ids),
+        size: Size::default(),
+    };
+    let plan = Plan::new(seating, details);
+    plan.check().map_err(|error| vec![Fault::of_plan(error)])?;
+    Ok((plan, ignored))
+}
+
+fn find_seats(sheet: &Sheet, mapping: &HallMapping) -> Result<Found, Fault> {
+    let (_, rows) = sheet.narrowed().rows(MOST_COLUMNS, columns::is_heading)?;
+    if mapping.plan_columns.is_empty()
+        && !columns::has_heading(&rows)
+        && let Some(found) = grid::read(&rows)
+    {
+        return found;
+    }
+    list::read(&rows, &Columns::of(&rows, &mapping.plan_columns)?)
+}
+
+/// `prime` and `Prime.` are one category, spelt as in its first row. The same goes for sections and rows.
+fn unify_spelling(entries: &mut [Entry]) {
+    let mut spellings: [HashMap<String, String>; 3] = Default::default();
+    for entry in entries {
+        if entry.category.is_empty() {
+            entry.category.push_str(DEFAULT_CATEGORY);
+        }
+        for (name, known) in
+            [&mut entry.category, &mut entry.section, &mut entry.row].into_iter().zip(&mut spellings)
+        {
+            *name = Vec::from_iter(name.split_whitespace()).join(" ");
+            text::compose(name);
+            *name = known
+                .entry(name.trim_end_matches('.').to_lowercase())
+                .or_insert_with(|| name.clone())
+                .clone();
+        }
+    }
+}
+
+/// Each seat's id: `A7`, `12-7`, or `Balcony-A7` in a hall with several sections. Rejects duplicates.
+fn identify(entries: &[Entry]) -> Result<Vec<SeatId>, Vec<Fault>> {
+    let has_sections = entries.iter().any(|entry| entry.section != entries[0].section);
+    let (mut labels, mut given, mut positions) = (HashMap::new(), HashMap::new(), HashMap::new());
+    let mut id_of = |Entry { line, section, row, number, id, position, .. }: &Entry| {
+        let dash = if row.ends_with(|c: char| c.is_ascii_digit()) { "-" } else { "" };
+        let label = if has_sections {
+            format!("{section}-{row}{dash}{number}")
+        } else {
+            format!("{row}{dash}{number}")
+        };
+        let id = if id.is_empty() { &label } else { id };
+        for (name, lines) in [(&label, &mut labels), (id, &mut given)] {
+            if let Some(before) = lines.insert(name.to_lowercase(), *line) {
+                return Err(Fault::new(Cause::SeatTwice, &[name, &before]));
+            }
+        }
+        let place = position.map(|Point { x, y }| (section.clone(), x.to_bits(), y.to_bits()));
+        if let Some(before) = place.and_then(|place| positions.insert(place, *line)) {
+            return Err(Fault::new(Cause::SamePosition, &[&before]));
+        }
+        SeatId::new(id).map_err(|_| Fault::new(Cause::BadSeat, &[id]))
+    };
+    let (mut ids, mut faults) = (Vec::new(), Vec::new());
+    for entry in entries {
+        match id_of(entry) {
+            Ok(id) => ids.push(id),
+            Err(fault) if faults.len() < MOST_FAULTS => faults.push(fault.at(entry.line)),
+            Err(_) => break,
+        }
+    }
+    if faults.is_empty() { Ok(ids) } else { Err(faults) }
+}
+
+/// A whole number without leading zeros. Some programs export `7` as `7.0`.
+fn whole_number(text: &str) -> Option<u32> {
+    let whole = text.split_once(['.', ',']).filter(|(_, rest)| matches!(*rest, "0" | "00"));
+    let digits = whole.map_or(text, |(whole, _)| whole);
+    digits.parse().ok().filter(|_| !digits.starts_with('+'))
+}
+
+/// A row's name or a seat's number, without the Korean `counter` that the pages add themselves.
+/// None for ranges, lists and dates.
+fn label(text: &str, counter: char) -> Option<String> {
+    let text = text.strip_suffix(counter).unwrap_or(text).trim_end();
+    let is_name = (1..=MOST_LABEL_CHARS).contains(&text.chars().count())
+        && text.starts_with(char::is_alphanumeric)
+        && text.chars().all(|c| c.is_alphanumeric() || c == ' ');
+    whole_number(text).map(|number| number.to_string()).or_else(|| is_name.then(|| text.to_owned()))
+}
+
+/// A seat's number: `7`, `7a` or `W1`, or a letter. Words such as `NaN` are not.
+fn seat_number(text: &str) -> Option<String> {
+    let has_digit = text.contains(|c: char| c.is_ascii_digit());
+    label(text, '번').filter(|number| !number.contains(' ') && (has_digit || number.chars().count() <= 2))
+}
+
+/// The row and number of `A7`, `A-7`, `A 7` and `A열 7번`. `12-7` has them only if `numbered_rows` are expected.
+fn split_label(text: &str, numbered_rows: bool) -> Option<(String, String)> {
+    let text = text.strip_suffix('번').unwrap_or(text);
+    let before = text.trim_end_matches(|c: char| c.is_ascii_digit());
+    let number = whole_number(&text[before.len()..])?;
+    let row = label(before.trim_end_matches([' ', '-']), '열')?;
+    let is_lettered = row.chars().count() <= 3 && row.chars().all(char::is_alphabetic);
+    let is_numbered = whole_number(&row).is_some() && (numbered_rows || before.contains('열'));
+    (is_lettered || is_numbered).then(|| (row, number.to_string()))
+}
+
+#[cfg(test)]
+mod tests;

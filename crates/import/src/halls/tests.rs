@@ -1,0 +1,135 @@
+use encoding_rs::{EUC_KR, GBK, WINDOWS_1252};
+
+use super::*;
+use crate::files::Understood;
+use crate::prices::{Hints, Mapping};
+
+fn read(table: impl AsRef<[u8]>, columns: &str) -> Understood {
+    let plan_columns = columns.split_whitespace().map(str::to_owned).collect();
+    let mapping =
+        Mapping { hall: HallMapping { plan_columns, ..HallMapping::default() }, ..Mapping::default() };
+    Understood::mapped(table.as_ref().to_vec(), None, &Hints::default(), &mapping)
+}
+
+/// The rows as the CLI draws them, or the first fault.
+fn drawn(table: impl AsRef<[u8]>, columns: &str) -> String {
+    let Understood { plan, faults, .. } = read(table, columns);
+    let Some(plan) = plan else { return faults[0].to_string() };
+    let text = crate::text::draw(&plan);
+    let rows = text.lines().take_while(|line| !line.ends_with("seats")).filter(|line| line.starts_with("  "));
+    Vec::from_iter(rows.map(|row| row.trim().replacen("  ", ":", 1))).join("/")
+}
+
+fn ids(table: &str) -> String {
+    Vec::from_iter(read(table, "").plan.unwrap().seating.seats().map(|seat| seat.seat_guid.as_str()))
+        .join(" ")
+}
+
+#[test]
+fn lists_and_grids_of_the_same_hall_give_the_same_seats() {
+    for table in [
+        "Row|Seat|Category|Kind\nA|1|Prime|wheelchair\nA|2|Prime|\na|４|prime.|\nB|2|Rest|standard\nB|4|Rest|",
+        "Seats of 2027\n\nNo|Price category|Seat No.|Row|Accessible\n1|Prime|4.0|A|no\n2|Rest|B4|B|\n3|Prime|01|A|x\n\
+         4|Rest|2|B|\n5|Prime|2|A|\nTotal||5||\n* as built",
+        "좌석번호|등급|휠체어석\nA열 1번|R석|O\nA열 2번|R석|X\nA열 4번|R석|X\nB열 2번|S석|X\nB열 4번|S석|X",
+        "id|x|y|category|type\nA1|1,5|2|Prime|Wheelchair\nA2|2|2|Prime|\nA4|3|2|Prime|\nB2|2|3|Rest|\nB4|3|3|Rest|",
+        "|STAGE\nPrime:A1+|Prime:A2||Prime:A4\n|B2|-|B4",
+        "A|Bühne:1+|Bühne:2||Bühne:4|A\nB||2||4|B",
+        "Row|1|2|3|4\nA|R+|R||R\nB||S||S\nTotal|1|2||2",
+    ] {
+        assert_eq!(ids(table), "A1 A2 A4 B2 B4", "{table}");
+        for variant in crate::prices::tests::variants(table) {
+            assert_eq!(drawn(&variant, ""), "A:wA A/B: B B", "{}", String::from_utf8_lossy(&variant));
+        }
+    }
+    let ignored = read("Hall 1\nRow,Seat,Price\nA,1,50\nTotal,1,50", "").ignored_in_hall;
+    assert_eq!((ignored.lines, ignored.columns), (vec![1, 4], vec!["Price".to_owned()]));
+    assert_eq!(read("A1,A2\nScreen", "").plan.unwrap().details.front, Some(Front::Bottom));
+}
+
+#[test]
+fn seats_without_positions_are_neighbours_as_their_numbering_implies() {
+    let list = |seats: &str| format!("Seat\n{}", seats.replace(' ', "\n"));
+    assert_eq!(ids(&list("A5 A3 A1 A2 A4 A6")), "A5 A3 A1 A2 A4 A6");
+    assert_eq!(ids(&list("10-1 10-10 10-2 2-1")), "2-1 10-1 10-2 10-10");
+    assert_eq!(drawn(list("A1 A3 A5 A9"), ""), "A:AAA A");
+    assert_eq!(drawn(list("A101 A102 A103 A104 B201 B202"), ""), "A:AAAA/B: AA");
+}
+
+#[test]
+fn sections_are_named_and_do_not_overlap() {
+    let seats = (0..12).flat_map(|section| (0..24 + section * 6).map(move |at| (section, at / 6, at % 6)));
+    let lines = String::from_iter(seats.map(|(section, row, seat)| format!("\n2,S{section},{row},{seat}")));
+    let zones = read(format!("Floor,Block,Row,Seat{lines}"), "").plan.unwrap().seating.zones;
+    assert_eq!(zones[1].rows[2].seats[3].seat_guid.as_str(), "2F S1-2-3");
+    assert_eq!(zones[1].areas[0].text.as_ref().unwrap().text, "2F S1");
+    for (at, one) in zones.iter().enumerate() {
+        let bottom = one.position.y + one.rows.last().unwrap().position.y;
+        let right = one.position.x + one.rows[0].seats[5].position.x;
+        assert!(
+            zones[at + 1..]
+                .iter()
+                .all(|next| next.position.x > right + 60.0 || next.position.y > bottom + 60.0)
+        );
+    }
+    assert!(zones[11].position.y > 0.0, "the sections wrap");
+}
+
+#[test]
+fn uncertain_columns_are_asked_for_until_the_list_can_be_read() {
+    let table = "Fila,Butaca,Zona\nA,1,Platea\nA,2,Palco";
+    assert!(
+        drawn(table, "")
+            .starts_with("line 1: which column has each seat's seat? Candidates: seat=1 (`Fila: A")
+    );
+    assert!(drawn(table, "seat=Butaca").contains("seat's row? Candidates: row=1"));
+    assert!(drawn(table, "seat=2 row=1").contains("seat's category? Candidates: category=3"));
+    assert_eq!(drawn(table, "seat=2 row=1 category=3"), "A:AB");
+    assert_eq!(drawn("A,1,Platea\nA,2,Palco", "seat=2 row=1 category=none"), "A:AA");
+    assert!(drawn("행,열,등급\n1,1,R\n1,2,R", "").contains("row=1 (`행: 1, ...`), row=2"));
+    assert!(drawn(table, "chair=2").starts_with("`chair=2`: expected ROLE=COLUMN"));
+    assert!(drawn(table, "seat=9").contains("there is no column `9`"));
+}
+
+#[test]
+fn legacy_encodings_are_read_only_where_the_bytes_show_which_one_it_is() {
+    let category = |encoding: &'static encoding_rs::Encoding, name: &str| {
+        let plan = read(encoding.encode(&format!("Seat,Category\nA1,{name}")).0, "").plan;
+        plan.map(|plan| plan.seating.categories[0].name.clone())
+    };
+    assert_eq!(category(EUC_KR, "R석").as_deref(), Some("R석"));
+    assert_eq!(category(WINDOWS_1252, "Äußere Loge").as_deref(), Some("Äußere Loge"));
+    assert_eq!(category(GBK, "一等座位"), None);
+}
+
+#[test]
+fn files_that_cannot_be_read_for_certain_are_refused_with_their_cause() {
+    for (table, start) in [
+        ("", "no seats were found"),
+        ("1,2,3\n4,5,6", "no seats were found"),
+        ("Row,Seat", "no seats were found"),
+        ("열,좌석\nA,20\nB,22", "these look like seat counts"),
+        ("A,1,20\nB,1,22", "these look like seat counts"),
+        ("Row,Seat\nA,NaN", "line 2: `NaN` is not a seat"),
+        ("Row,Seat\n1,1-20", "line 2: `1-20` is not a seat"),
+        ("Row,Seat\nA,1\n,2", "line 3: the cell under `Row` is empty"),
+        ("Row,Seat\nA,1\nA;2", "line 3: the cell under `Seat` is empty"),
+        ("Row,Seat\nA,1\nA,2\na,1", "line 4: seat `A1` is in line 2 too"),
+        ("Seat,Kind\nA1,sofa", "line 2: `sofa` is not a kind"),
+        ("Seat,Blocked\nA1,maybe", "line 2: `maybe` under `Blocked`"),
+        ("Seat,x,y\nA1,1,5,2", "line 2: `2` has no heading"),
+        ("Seat;x;y\nA1;1,200;NaN", "line 2: `1,200` is not a coordinate"),
+        ("Seat,x,y\nA1,1,1\nA2,1,1", "line 3: this seat has the same position"),
+        (",1,2,3\nA,R,R,x", "line 2: `x` can be a seat or a gap"),
+        ("A1,A2,pillar,A4", "line 1: `pillar` is not a seat"),
+        ("%PDF-1.7", "this is PDF, which is not supported: use a table"),
+        ("<?xml version=\"1.0\"?><svg>", "this is SVG"),
+        (r#"{"name": "x", "venueType": "MIXED", "subChart": {}}"#, "this is seats.io JSON"),
+        (&"A1,".repeat(1_001), "the table has more than"),
+        (&",".repeat(3_000_001), "the table has more than"),
+        (&" ".repeat((16 << 20) + 1), "the file is larger than 16 MB"),
+    ] {
+        let told = drawn(table, "");
+        assert!(told.starts_with(start), "{table:.80}: {told}");
+    }
+}

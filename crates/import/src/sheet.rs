@@ -1,0 +1,189 @@
+//! A table file, CSV or xlsx, as rows of text.
+
+#[cfg(feature = "xlsx")]
+mod workbook;
+
+use encoding_rs::{EUC_KR, WINDOWS_1252};
+use usher_events::plan::MAX_SEATS;
+use usher_text::text_file;
+
+use crate::cause::Cause;
+use crate::files::{Fault, Field};
+
+pub(crate) const MB: usize = 1024 * 1024;
+const MOST_BYTES: usize = 16 * MB;
+/// One for each seat, and as many for categories.
+const MOST_ROWS: usize = 2 * MAX_SEATS;
+const MOST_CELLS: usize = 3_000_000;
+const SEPARATORS: [u8; 4] = *b"|,;\t";
+/// So many rows show a table's separator and heading.
+pub(crate) const SAMPLE: usize = 50;
+
+const OTHER_FORMATS: [(&[u8], &str); 8] = [
+    (b"%PDF", "PDF"),
+    (b"\x89PNG", "PNG"),
+    (b"\xff\xd8\xff", "JPEG"),
+    (b"GIF8", "GIF"),
+    (b"AC10", "DWG"),
+    (b"HWP Document", "HWP"),
+    (b"{\\rtf", "RTF"),
+    (b"\x1f\x8b", "gzip"),
+];
+const MARKUP: [(&str, &str); 4] = [("<svg", "SVG"), ("<html", "HTML"), ("<table", "HTML"), ("<?xml", "XML")];
+
+/// A row that is not empty.
+pub(crate) struct Row {
+    pub(crate) line: usize,
+    pub(crate) cells: csv::StringRecord,
+}
+
+impl Row {
+    pub(crate) fn cell(&self, at: usize) -> &str {
+        self.cells.get(at).unwrap_or("")
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.cells.len()
+    }
+
+    pub(crate) fn filled(&self) -> impl Iterator<Item = &str> {
+        self.cells.iter().filter(|cell| !cell.is_empty())
+    }
+
+    /// Without the empty cells at its end.
+    pub(crate) fn width(&self) -> usize {
+        self.len() - self.cells.iter().rev().take_while(|cell| cell.is_empty()).count()
+    }
+}
+
+/// What a file holds.
+pub(crate) enum Content {
+    Text(Sheet),
+    /// Text that is not Unicode. Excel's plain CSV has the encoding of its Windows.
+    Legacy,
+}
+
+/// Decodes a file. Of a workbook it reads the only sheet, or the one that is `chosen` in `field`.
+pub(crate) fn open(bytes: &[u8], chosen: Option<&str>, field: Field) -> Result<Content, Fault> {
+    if let Some((_, format)) = OTHER_FORMATS.iter().find(|(mark, _)| bytes.starts_with(mark)) {
+        return Err(Fault::new(Cause::Unsupported, &[format]));
+    }
+    if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
+        return Err(Fault::new(Cause::OldWorkbook, &[]));
+    }
+    if bytes.len() > MOST_BYTES {
+        return Err(Fault::new(Cause::FileTooLarge, &[&(MOST_BYTES / MB)]));
+    }
+    if bytes.starts_with(b"PK\x03\x04") {
+        return workbook::read(bytes, chosen, field)
+            .map(|text| Content::Text(Sheet { text, separators: b"\t" }));
+    }
+    let text = match text_file::decode(bytes.to_vec()) {
+        Ok(text) => text,
+        Err(text_file::NO_UTF_8) => return Ok(Content::Legacy),
+        Err(_) => return Err(Fault::new(Cause::UnknownEncoding, &[])),
+    };
+    let start = String::from_iter(text.trim_start().chars().take(1_000)).to_lowercase();
+    match MARKUP.iter().find(|(tag, _)| start.starts_with('<') && start.contains(tag)) {
+        Some((_, format)) => Err(Fault::new(Cause::Unsupported, &[format])),
+        None => Ok(Content::Text(Sheet::of(&text))),
+    }
+}
+
+#[cfg(not(feature = "xlsx"))]
+mod workbook {
+    use super::{Cause, Fault, Field};
+
+    pub(super) fn read(_: &[u8], _: Option<&str>, _: Field) -> Result<String, Fault> {
+        Err(Fault::new(Cause::ReducedBuild, &[]))
+    }
+}
+
+pub(crate) fn is_hangul(c: char) -> bool {
+    ('가'..='힣').contains(&c)
+}
+
+fn too_large(most_columns: usize) -> Fault {
+    Fault::new(Cause::TableTooLarge, &[&MOST_ROWS, &most_columns])
+}
+
+/// Delimited text.
+pub(crate) struct Sheet {
+    text: String,
+    /// Those that it may have.
+    separators: &'static [u8],
+}
+
+impl Sheet {
+    pub(crate) fn of(text: &str) -> Self {
+        Self { text: text.replace("\r\n", "\n").replace('\r', "\n"), separators: &SEPARATORS }
+    }
+
+    /// Legacy text, if its bytes show whether it is Korean or Western.
+    pub(crate) fn of_legacy(bytes: &[u8]) -> Result<Self, Fault> {
+        let runs = || bytes.split(u8::is_ascii).map(<[u8]>::len);
+        let (korean, _, has_errors) = EUC_KR.decode(bytes);
+        let is_chinese = |c: char| ('一'..='龥').contains(&c);
+        if !has_errors && runs().all(|run| run % 2 == 0) && !korean.contains(is_chinese) {
+            return Ok(Self::of(&korean));
+        }
+        let western = WINDOWS_1252.decode(bytes).0;
+        let is_usual = |c: char| c.is_ascii() || c.is_alphabetic() || "€£–—’°·\u{a0}".contains(c);
+        if runs().all(|run| run <= 2) && western.chars().all(is_usual) {
+            return Ok(Self::of(&western));
+        }
+        Err(Fault::new(Cause::UnknownEncoding, &[]))
+    }
+
+    /// With ASCII for the full-width letters and digits of East Asian keyboards.
+    pub(crate) fn narrowed(&self) -> Self {
+        let narrow = |c: char| match c {
+            '０'..='９' | 'Ａ'..='Ｚ' | 'ａ'..='ｚ' => {
+                char::from_u32(u32::from(c) - 0xfee0).unwrap_or(c)
+            }
+            _ => c,
+        };
+        Self { text: self.text.chars().map(narrow).collect(), separators: self.separators }
+    }
+
+    pub(crate) fn is_json_list(&self) -> bool {
+        self.text.trim_start().starts_with('[')
+            && serde_json::from_str::<serde::de::IgnoredAny>(&self.text).is_ok()
+    }
+
+    /// The separator that gives the most rows that `fit`, and the rows.
+    pub(crate) fn rows(
+        &self,
+        most_columns: usize,
+        fit: impl Fn(&Row) -> bool,
+    ) -> Result<(u8, Vec<Row>), Fault> {
+        // Before parsing, because an empty cell takes eight times its size.
+        if self.text.bytes().filter(|byte| SEPARATORS.contains(byte)).nth(MOST_CELLS).is_some() {
+            return Err(too_large(most_columns));
+        }
+        let score = |separator: &u8| {
+            let split = || self.split(*separator).take(SAMPLE).filter(|row| row.len() > 1);
+            (split().filter(&fit).count(), split().count())
+        };
+        let separator = self.separators.iter().copied().max_by_key(score).unwrap_or(b',');
+        let rows: Vec<Row> = self.split(separator).take(MOST_ROWS + 1).collect();
+        if rows.len() > MOST_ROWS || rows.iter().any(|row| row.width() > most_columns) {
+            return Err(too_large(most_columns));
+        }
+        Ok((separator, rows))
+    }
+
+    fn split(&self, separator: u8) -> impl Iterator<Item = Row> {
+        let bytes = self.text.as_bytes();
+        let mut reader = csv::ReaderBuilder::new();
+        reader.delimiter(separator).has_headers(false).flexible(true).trim(csv::Trim::All);
+        // Text in memory with rows of any length has no faults to the reader.
+        let rows = reader.from_reader(bytes).into_records().flatten().map(move |cells| {
+            // A record begins with the empty lines before it.
+            let (line, byte) = cells.position().map_or((1, 0), |at| (at.line() as usize, at.byte() as usize));
+            let empty = bytes.iter().skip(byte).take_while(|b| **b == b'\n').count();
+            Row { line: line + empty, cells }
+        });
+        rows.filter(|row| row.filled().next().is_some())
+    }
+}

@@ -1,0 +1,168 @@
+//! Reads a sheet of an xlsx workbook as tab-separated text with a line for each row.
+
+use std::fmt::Display;
+use std::io::{self, Cursor, Read};
+
+use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
+use zip::ZipArchive;
+
+use super::{MB, MOST_BYTES, MOST_CELLS};
+use crate::cause::Cause;
+use crate::files::{Candidate, Fault, Field};
+
+const MOST_UNPACKED: u64 = 64 * MB as u64;
+/// For each part that calamine keeps in memory. It streams only worksheets.
+const MOST_LOADED: u64 = 8 * MB as u64;
+const MOST_STYLE_COPIES: usize = 512 * MB;
+const MOST_PARTS: usize = 2_000;
+const MOST_SHEETS: usize = 100;
+
+type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
+
+fn broken(error: impl Display) -> Fault {
+    Fault::new(Cause::BrokenWorkbook, &[&error])
+}
+
+fn too_large() -> Fault {
+    Fault::new(Cause::WorkbookTooLarge, &[])
+}
+
+pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: Field) -> Result<String, Fault> {
+    check_archive(bytes)?;
+    let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(broken)?;
+    let sheets = workbook.sheets_metadata().iter();
+    let shown = sheets.filter(|one| one.typ == SheetType::WorkSheet && one.visible == SheetVisible::Visible);
+    let names: Vec<String> = shown.map(|sheet| sheet.name.clone()).collect();
+    if names.len() > MOST_SHEETS {
+        return Err(too_large());
+    }
+    if let Some(name) = names.iter().find(|name| Some(name.as_str()) == chosen) {
+        return text_of(&mut workbook, name);
+    }
+    let mut filled = Vec::new();
+    for name in names {
+        if has_values(&mut workbook, &name)? {
+            filled.push(name);
+        }
+    }
+    match (&filled[..], chosen) {
+        ([], _) => Ok(String::new()),
+        ([only], None) => text_of(&mut workbook, only),
+        _ => {
+            let candidate = |name: String| Candidate { field, value: name.clone(), label: name };
+            Err(Fault::new(Cause::WhichSheet, &[]).among(filled.into_iter().map(candidate).collect()))
+        }
+    }
+}
+
+/// Unpacks every part once without keeping it, because the sizes that an archive declares may be false.
+fn check_archive(bytes: &[u8]) -> Result<(), Fault> {
+    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(broken)?;
+    if archive.len() > MOST_PARTS {
+        return Err(too_large());
+    }
+    let (mut left, mut is_xlsx, mut format) = (MOST_UNPACKED, false, "ZIP");
+    for index in 0..archive.len() {
+        let part = archive.by_index(index).map_err(broken)?;
+        let (name, size) = (String::from_utf8_lossy(part.name_raw()).to_lowercase(), part.size());
+        let is_loaded = ["sharedstrings.xml", "styles.xml", "workbook.xml", ".rels"];
+        if size > left || (size > MOST_LOADED && is_loaded.iter().any(|end| name.ends_with(end))) {
+            return Err(too_large());
+        }
+        left -= size;
+        let (mut part, mut styles) = (part.take(size + 1), Vec::new());
+        let unpacked = if name.ends_with("styles.xml") {
+            io::copy(&mut part, &mut styles)
+        } else {
+            io::copy(&mut part, &mut io::sink())
+        };
+        if unpacked.map_err(broken)? > size || style_copies(&styles) > MOST_STYLE_COPIES {
+            return Err(too_large());
+        }
+        match name.as_str() {
+            "xl/workbook.bin" => format = "xlsb",
+            "content.xml" => format = "OpenDocument",
+            "word/document.xml" => format = "docx",
+            "index/document.iwa" => format = "Apple Numbers",
+            name => is_xlsx |= name.starts_with("xl") && name.ends_with(".xml"),
+        }
+    }
+    if is_xlsx && format == "ZIP" { Ok(()) } else { Err(Fault::new(Cause::Unsupported, &[&format])) }
+}
+
+/// An upper bound in bytes: calamine copies a font and a number format for each cell format.
+fn style_copies(styles: &[u8]) -> usize {
+    let text = String::from_utf8_lossy(styles);
+    let formats = text.split_once("cellXfs").map_or("", |(_, formats)| formats);
+    (formats.matches("<xf").count() + formats.matches(":xf").count()).saturating_mul(styles.len())
+}
+
+fn has_values(workbook: &mut Workbook<'_>, name: &str) -> Result<bool, Fault> {
+    let mut cells = workbook.worksheet_cells_reader(name).map_err(broken)?;
+    while let Some(cell) = cells.next_cell().map_err(broken)? {
+        if *cell.get_value() != DataRef::Empty {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Reads cell by cell. A `Range` would allocate the whole rectangle around two distant cells.
+fn text_of(workbook: &mut Workbook<'_>, name: &str) -> Result<String, Fault> {
+    let mut cells = workbook.worksheet_cells_reader(name).map_err(broken)?;
+    let (mut text, mut last, mut count) = (String::new(), None, 0);
+    while let Some(cell) = cells.next_cell_with_formula_metadata().map_err(broken)? {
+        let (row, column) = (cell.pos.0 as usize, cell.pos.1 as usize);
+        let value = match &cell.value {
+            DataRef::Empty if cell.formula.is_none() => continue,
+            DataRef::Empty => return Err(Fault::new(Cause::Uncalculated, &[&address(row, column)])),
+            DataRef::Error(error) => {
+                return Err(Fault::new(Cause::CellError, &[&address(row, column), error]));
+            }
+            DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => text.clone(),
+            DataRef::SharedString(text) => (*text).to_owned(),
+            DataRef::Int(number) => number.to_string(),
+            DataRef::Float(number) => decimal(*number),
+            DataRef::Bool(value) => value.to_string(),
+            DataRef::DateTime(date) => {
+                let (year, month, day, ..) = date.to_ymd_hms_milli();
+                format!("{year}-{month:02}-{day:02}")
+            }
+        };
+        if last >= Some((row, column)) {
+            return Err(broken(format!("cell {} is out of order", address(row, column))));
+        }
+        let (last_row, last_column) = last.replace((row, column)).unwrap_or((0, 0));
+        let tabs = if row == last_row { column - last_column } else { column };
+        count += tabs;
+        if count > MOST_CELLS || text.len() + value.len() + (row - last_row) > MOST_BYTES {
+            return Err(too_large());
+        }
+        text.extend(std::iter::repeat_n('\n', row - last_row).chain(std::iter::repeat_n('\t', tabs)));
+        let value = value.replace(['\t', '\n', '\r'], " ");
+        text.push_str(&if value.contains('"') {
+            format!("\"{}\"", value.replace('"', "\"\""))
+        } else {
+            value
+        });
+    }
+    Ok(text)
+}
+
+/// Without the rounding noise of formulas, and never with three decimals, which could be read as thousands.
+fn decimal(number: f64) -> String {
+    let text = format!("{number:.8}");
+    let text = text.trim_end_matches('0').trim_end_matches('.');
+    let is_doubtful = text.split_once('.').is_some_and(|(_, decimals)| decimals.len() == 3);
+    format!("{text}{}", if is_doubtful { "0" } else { "" })
+}
+
+/// `B3`.
+fn address(row: usize, column: usize) -> String {
+    let columns = std::iter::successors(Some(column), |column| (column / 26).checked_sub(1));
+    let letters: Vec<char> = columns.filter_map(|column| ('A'..='Z').nth(column % 26)).collect();
+    format!("{}{}", String::from_iter(letters.into_iter().rev()), row + 1)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,124 @@
+use std::io::Write;
+
+use zip::write::{SimpleFileOptions, ZipWriter};
+
+use super::*;
+use crate::files::Understood;
+use crate::prices::{Hints, Mapping};
+
+const RELATIONSHIPS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+const HALL: &str = "Row|Seat|Category\nA|1|Prime\nA|2|Prime\n\nB|1|R석";
+
+fn archive(parts: &[(String, String)]) -> Vec<u8> {
+    let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, text) in parts {
+        zip.start_file(name, SimpleFileOptions::default().compression_level(Some(1))).unwrap();
+        zip.write_all(text.as_bytes()).unwrap();
+    }
+    zip.finish().unwrap().into_inner()
+}
+
+/// A workbook of these sheets, each given as its name and its rows in XML, and other parts.
+fn workbook(sheets: &[(&str, &str)], others: &[(&str, &str)]) -> Vec<u8> {
+    let link = |id, kind, target: &str| {
+        format!(r#"<Relationship Id="r{id}" Type="{RELATIONSHIPS}/{kind}" Target="{target}"/>"#)
+    };
+    let (mut parts, mut listed, mut links) = (Vec::new(), String::new(), String::new());
+    for (id, (name, rows)) in sheets.iter().enumerate() {
+        let path = format!("worksheets/sheet{id}.xml");
+        listed.push_str(&format!(r#"<sheet name="{name}" sheetId="{id}" r:id="r{id}"/>"#));
+        links.push_str(&link(id, "worksheet", &path));
+        parts.push((format!("xl/{path}"), format!("<worksheet><sheetData>{rows}</sheetData></worksheet>")));
+    }
+    let root = link(0, "officeDocument", "xl/workbook.xml");
+    let fixed = [
+        ("_rels/.rels", format!("<Relationships>{root}</Relationships>")),
+        ("xl/_rels/workbook.xml.rels", format!("<Relationships>{links}</Relationships>")),
+        (
+            "xl/workbook.xml",
+            format!(r#"<workbook xmlns:r="{RELATIONSHIPS}"><sheets>{listed}</sheets></workbook>"#),
+        ),
+    ];
+    parts.extend(fixed.map(|(name, text)| (name.to_owned(), text)));
+    parts.extend(others.iter().map(|(name, text)| ((*name).to_owned(), (*text).to_owned())));
+    archive(&parts)
+}
+
+/// A table with `|` between its cells. Numbers become number cells, and XML stays as it is.
+fn rows(table: &str) -> String {
+    let cell = |text: &str| match text.parse::<f64>() {
+        Ok(_) => format!("<c><v>{text}</v></c>"),
+        _ if text.starts_with('<') => text.to_owned(),
+        _ => format!(r#"<c t="inlineStr"><is><t>{text}</t></is></c>"#),
+    };
+    table.lines().map(|line| format!("<row>{}</row>", String::from_iter(line.split('|').map(cell)))).collect()
+}
+
+fn hall_fault(bytes: Vec<u8>) -> String {
+    Understood::of(bytes, None, &Hints::default()).faults[0].to_string()
+}
+
+#[test]
+fn a_hall_and_its_prices_are_read_from_the_chosen_sheets_as_from_csv() {
+    let prices = rows("2027; \"draft\"\n\nCategory|Price (KWD)\nPrime|1.234\nR석|19.499999999999996");
+    let both = workbook(&[("Hall", &rows(HALL)), ("Empty", ""), ("Prices", &prices)], &[]);
+    let mut mapping = Mapping::default();
+    let read = |mapping: &Mapping| Understood::mapped(both.clone(), Some(&both), &Hints::default(), mapping);
+    assert!(read(&mapping).faults[0].problem.ends_with("Candidates: Hall (`Hall`), Prices (`Prices`)"));
+    mapping.hall.plan_sheet = Some("Hall".to_owned());
+    assert_eq!(read(&mapping).faults[0].candidates[1].field, Field::PricesSheet);
+    mapping.prices_sheet = Some("Prices".to_owned());
+    let csv =
+        Understood::of(HALL.into(), Some("Prime;1,2340 KWD\nR석;19,5 KWD".as_bytes()), &Hints::default());
+    assert_eq!(csv.plan.as_ref().unwrap().details.category_prices["Prime"].amount, 1_234);
+    let read = read(&mapping);
+    assert_eq!((read.plan, read.ignored_lines), (csv.plan, vec![1]));
+}
+
+#[test]
+fn cells_without_a_usable_value_and_other_archives_are_named() {
+    let styles = r#"<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>"#;
+    for (cell, start) in [
+        (r#"<c t="e"><v>#REF!</v></c>"#, "cell B2 has the error #REF!"),
+        ("<c><f>B1+1</f></c>", "cell B2 has a formula without a result"),
+        (r#"<c s="1"><v>46024</v></c>"#, "line 2: `2026-01-02` is not a seat"),
+        (r#"<c s="1"><v>1e300</v></c>"#, "line 2: "),
+    ] {
+        let sheet = rows(&format!("Row|Seat\nA|{cell}"));
+        let fault = hall_fault(workbook(&[("Hall", &sheet)], &[("xl/styles.xml", styles)]));
+        assert!(fault.starts_with(start), "{fault}");
+    }
+    assert!(hall_fault(archive(&[("content.xml".to_owned(), String::new())])).contains("OpenDocument"));
+    assert!(hall_fault(workbook(&[], &[])[..100].to_vec()).contains("not a readable xlsx"));
+}
+
+#[test]
+fn workbooks_that_would_fill_the_memory_are_refused() {
+    let strings = |text: &str| format!("<sst><si><t>{text}</t></si></sst>");
+    let with_strings = |sheet: &str, size| {
+        workbook(&[("Hall", sheet)], &[("xl/sharedStrings.xml", &strings(&"x".repeat(size)))])
+    };
+    let styles =
+        format!("<styleSheet>{}<cellXfs>{}</cellXfs></styleSheet>", " ".repeat(MB), "<xf/>".repeat(999));
+    let far_right = String::from_iter((1..999).map(|row| format!(r#"<c r="XFD{row}"><v>1</v></c>"#)));
+    for bytes in [
+        with_strings("", 9 * MB),
+        with_strings(&r#"<c t="s"><v>0</v></c>"#.repeat(10_000), MB),
+        workbook(&[("Hall", "")], &[("xl/styles.xml", &styles)]),
+        workbook(&[("Hall", &far_right)], &[]),
+    ] {
+        assert!(hall_fault(bytes).starts_with("the workbook is too large"));
+    }
+    let corners = r#"<c r="A1"><v>1</v></c><c r="XFD1048576"><v>1</v></c>"#;
+    assert!(hall_fault(workbook(&[("Hall", corners)], &[])).starts_with("the table has more than"));
+
+    // The first entry of the central directory is the sheet. Its unpacked size is at offset 24.
+    let declaring = |size: u32| {
+        let mut bytes = workbook(&[("Hall", &rows(HALL))], &[]);
+        let at = bytes.windows(4).position(|mark| mark == b"PK\x01\x02").unwrap() + 24;
+        bytes[at..at + 4].copy_from_slice(&size.to_le_bytes());
+        Understood::of(bytes, None, &Hints::default()).faults[0].cause
+    };
+    assert_eq!(declaring(1 << 30), Cause::WorkbookTooLarge);
+    assert!(matches!(declaring(10), Cause::WorkbookTooLarge | Cause::BrokenWorkbook));
+}
