@@ -22,7 +22,8 @@ use usher_text::terminal::say;
 use crate::sample;
 
 /// Labels the opening wherever its title appears, and tells it from an operator's own `demo`.
-const LABEL: &str = "(demo with simulated visitors)";
+/// It comes first, because narrow screens cut titles short.
+const LABEL: &str = "Simulated sale";
 const OPEN_FOR_S: u32 = 30 * 24 * 3600;
 const MAX_OPENINGS: u32 = 1_000;
 const RETRY_AFTER: Duration = Duration::from_secs(10);
@@ -67,7 +68,7 @@ impl Demo {
                 return Ok(opening);
             }
             let status = self.client.status(&opening).await;
-            if status.is_some_and(|status| status.title.contains(LABEL) && status.is_on_sale()) {
+            if status.is_some_and(|status| status.title.starts_with(LABEL) && status.is_on_sale()) {
                 return Ok(opening);
             }
         }
@@ -126,13 +127,13 @@ fn is_activity(method: &Method, path: &str) -> bool {
 /// The sample, labelled as simulated, with a queue and a long sale.
 fn demo_opening(now: Timestamp) -> Value {
     let mut body = sample::sample_on_sale_for(now, OPEN_FOR_S);
-    body["title"] = json!(format!("Northern Lights {LABEL}"));
+    body["title"] = json!(format!("{LABEL}: Northern Lights"));
     body["titles"] = json!({
-        "de": "Northern Lights (Demo mit simulierten Besuchern)",
-        "es": "Northern Lights (demo con visitantes simulados)",
-        "ja": "ノーザン・ライツ（来場者をシミュレートしたデモ）",
-        "ko": "노던 라이츠 (가상 방문자 데모)",
-        "zh": "北极光（模拟访客演示）",
+        "de": "Simulierter Verkauf: Northern Lights",
+        "es": "Venta simulada: Northern Lights",
+        "ja": "模擬販売：ノーザン・ライツ",
+        "ko": "모의 예매: 노던 라이츠",
+        "zh": "模拟售票：北极光",
     });
     body["policy"]["admissions_per_minute"] = json!(ADMISSIONS_PER_MINUTE);
     // The crowd leaves seats free, so nobody has to wait for those inside to choose.

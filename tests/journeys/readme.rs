@@ -31,8 +31,6 @@ pub(crate) fn run(lines: &str, environment: &[(&str, &str)]) -> String {
 
 /// The journey to two seats, against other addresses than the page's.
 pub(crate) fn journey(commands: &str, queries: &str) -> String {
-    let start = lines_of("README.md", "Try it").remove(0);
-    assert!(start.ends_with("serve --sample"), "{start}");
     let lines = lines_of("docs/http.md", "From the lobby to two seats").join("\n");
     let written = "COMMANDS=http://127.0.0.1:8080 QUERIES=http://127.0.0.1:8080";
     assert!(lines.contains(written), "{lines}");

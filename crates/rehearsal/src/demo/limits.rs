@@ -41,6 +41,8 @@ pub struct Status {
 #[derive(Debug, Deserialize)]
 struct Showing {
     showing: String,
+    #[serde(default)]
+    cancelled: bool,
 }
 
 impl Status {
@@ -59,7 +61,8 @@ impl Status {
     }
 
     pub(super) fn showings(&self) -> Vec<String> {
-        self.showings.iter().map(|showing| showing.showing.clone()).collect()
+        let on_sale = self.showings.iter().filter(|showing| !showing.cancelled);
+        on_sale.map(|showing| showing.showing.clone()).collect()
     }
 
     fn queue(&self) -> u32 {
