@@ -136,8 +136,10 @@ fn demo_opening(now: Timestamp) -> Value {
         "zh": "模拟售票：北极光",
     });
     body["policy"]["admissions_per_minute"] = json!(ADMISSIONS_PER_MINUTE);
-    // The crowd leaves seats free, so nobody has to wait for those inside to choose.
+    // The crowd leaves seats free by cancelling, so nobody has to wait for a seat to come back.
     body["policy"]["only_while_seats_last"] = json!(false);
+    body["policy"]["return_within_s"] = Value::Null;
+    body["policy"]["waitlist_enter_within_s"] = Value::Null;
     body
 }
 

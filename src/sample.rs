@@ -85,6 +85,8 @@ pub(crate) fn sample_on_sale_for(now: Timestamp, open_for_s: u32) -> Value {
         "policy": {
             "capacity": 200, "max_seats": 4, "payment": "none", "booking_names_seats": true, "sold_until_s": 0,
             "only_while_seats_last": true, "cancel_until_s": 3_600,
+            "max_per_source": 10, "max_per_source_after_draw": 100, "return_within_s": 600,
+            "waitlist_enter_within_s": 1_800, "rejoin": true,
         },
         "plans": plans,
         "details": details,
