@@ -6,6 +6,8 @@
 # Where the binary is there already, `packaging/image` takes that, and needs no engine.
 FROM docker.io/library/rust:1.95-bookworm AS build
 ARG PROFILE=dist
+# `packaging/root` fetches the QR code decoder with npm.
+RUN apt-get update && apt-get install --yes --no-install-recommends npm
 WORKDIR /usher
 COPY . .
 RUN cargo build --locked --profile "$PROFILE" --all-features --bin usher && packaging/root "target/$PROFILE/usher" image
@@ -15,7 +17,7 @@ COPY --from=build /usher/image /
 # What `serve` keeps, and `command` can make again.
 COPY --from=build --chown=65532:65532 /usher/image/data /data
 VOLUME /data
-ENV USHER_DATA__DIR=/data USHER_HTTP__LISTEN=0.0.0.0:8080
+ENV USHER_DATA__DIR=/data USHER_HTTP__LISTEN=0.0.0.0:8080 USHER_PAGES__QR_READER=/usr/share/usher/qr
 EXPOSE 8080
 USER 65532:65532
 ENTRYPOINT ["/usr/bin/usher"]

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -65,6 +65,11 @@ async function only(page, ...seats) {
   for (const seat of seats) await page.check(`[name=here][value=${seat}]`);
   await agree(page);
 }
+
+test("the packages ship the QR code decoder that these tests use", () => {
+  const pinned = (lock) => JSON.parse(readFileSync(new URL(lock, import.meta.url), "utf8")).packages["node_modules/qr"].integrity;
+  assert.equal(pinned("../../packaging/package-lock.json"), pinned("package-lock.json"));
+});
 
 test("a ticket before the camera lets its guests in once, whichever door", async () => {
   const opening = await onSale();
