@@ -4263,6 +4263,16 @@ export interface components {
         ShowingsDocument: {
             /** @example 3.1042 */
             as_of: string;
+            /**
+             * @description Only with `seats_left=true`: the free seats of each showing, without unreleased `house` seats. 0 for a
+             *     cancelled showing.
+             * @example {
+             *       "gangnam-1-1900": 212
+             *     }
+             */
+            seats_left?: {
+                [key: string]: number;
+            };
             showings: components["schemas"]["ShowingDocument"][];
             /**
              * @description Version of the list, as in the compact status. It changes when the list does.
@@ -4347,6 +4357,11 @@ export interface components {
              * @example 120
              */
             away: number;
+            /**
+             * @description Present only if every showing is cancelled.
+             * @example false
+             */
+            cancelled?: boolean;
             /**
              * Format: date-time
              * @example 2026-03-01T15:00:00Z
@@ -9370,6 +9385,8 @@ export interface operations {
     showings: {
         parameters: {
             query?: {
+                /** @description `true`: add the number of seats left in each showing */
+                seats_left?: boolean;
                 /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };

@@ -117,6 +117,10 @@ impl Showings {
         version.truncate(16);
         Ok(Self { all: showings, list, version })
     }
+
+    pub(crate) fn are_all_cancelled(&self) -> bool {
+        !self.all.is_empty() && self.all.iter().all(|showing| showing.cancelled)
+    }
 }
 
 /// Something of the booking view, with the position that it is true of.

@@ -71,7 +71,7 @@ impl QueryState {
     }
 
     /// Those of a plan, read once.
-    async fn reserved(
+    pub(crate) async fn reserved(
         &self,
         opening: &OpeningId,
         partition: Partition,

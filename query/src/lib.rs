@@ -4,6 +4,7 @@
 
 mod after;
 mod answer;
+mod availability;
 mod breaker;
 mod cache;
 mod chance;

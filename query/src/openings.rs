@@ -1,11 +1,13 @@
 //! The openings and their status.
 
+use std::collections::BTreeMap;
+
 use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use usher_events::ids::OpeningId;
+use usher_events::ids::{OpeningId, ShowingId};
 use usher_http::as_of::AsOf;
 use usher_http::body::{Path, Query};
 use usher_http::problem::Problem;
@@ -35,16 +37,29 @@ struct StatusQuery {
     after: Option<AsOf>,
 }
 
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ShowingsQuery {
+    #[serde(default)]
+    seats_left: bool,
+    after: Option<AsOf>,
+}
+
 /// An opening's showings.
 #[derive(Serialize, ToSchema)]
-struct ShowingsDocument<'a> {
+pub(crate) struct ShowingsDocument<'a> {
     #[schema(value_type = Vec<ShowingDocument>)]
-    showings: &'a RawValue,
+    pub(crate) showings: &'a RawValue,
     /// Version of the list, as in the compact status. It changes when the list does.
     #[schema(example = "3f1b6c0d9a27e854")]
-    showings_version: &'a str,
+    pub(crate) showings_version: &'a str,
+    /// Only with `seats_left=true`: the free seats of each showing, without unreleased `house` seats. 0 for a
+    /// cancelled showing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = std::collections::BTreeMap<String, u64>, required = false, example = json!({"gangnam-1-1900": 212}))]
+    pub(crate) seats_left: Option<&'a BTreeMap<&'a ShowingId, u64>>,
     #[schema(value_type = String, example = "3.1042")]
-    as_of: AsOf,
+    pub(crate) as_of: AsOf,
 }
 
 /// List openings, ordered by id.
@@ -116,6 +131,7 @@ async fn status(
     get, path = "/v1/openings/{opening}/showings", tag = "openings",
     params(
         ("opening" = String, Path),
+        ("seats_left" = Option<bool>, Query, description = "`true`: add the number of seats left in each showing"),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
@@ -127,12 +143,17 @@ async fn status(
 async fn showings(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(after): Query<After>,
+    Query(ShowingsQuery { seats_left, after }): Query<ShowingsQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let partition = state.partition_of(&opening);
-    let at_least = after.position(partition);
+    let at_least = After::new(after).position(partition);
     state.wait_for_status(partition, at_least).await?;
+    if seats_left {
+        let counted = state.availability(&opening, partition, at_least).await?;
+        let not_there = || state.missing("opening", partition, counted.position);
+        return counted.value.ready.answer(&headers).ok_or_else(not_there);
+    }
     let kept = state.status(&opening, partition, Wanted::at(at_least)).await?;
     let not_there = || state.missing("opening", partition, kept.position);
     let showings = kept.value.as_ref().ok_or_else(not_there)?.showings();
@@ -141,6 +162,6 @@ async fn showings(
         showings.filter(|showings| showings.position >= at_least).ok_or_else(breaker::unavailable)?;
     let Showings { list, version, .. } = &*showings.value;
     let as_of = AsOf::one(partition, kept.position.min(showings.position));
-    let document = ShowingsDocument { showings: list, showings_version: version, as_of };
+    let document = ShowingsDocument { showings: list, showings_version: version, seats_left: None, as_of };
     Ready::weakly(&document, version)?.answer(&headers).ok_or_else(not_there)
 }

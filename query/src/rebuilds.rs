@@ -80,6 +80,7 @@ impl QueryState {
         self.seats.forget(is_stale);
         self.statuses.forget(is_stale);
         self.sales.forget(is_stale);
+        self.availability.forget(is_stale);
         self.documents.forget(is_stale);
         if let Some(epoch) = self.rebuilds.epochs.get(partition as usize) {
             epoch.fetch_add(1, Ordering::Release);

@@ -22,6 +22,7 @@ use usher_projector::queue::QueueReader;
 use usher_projector::store::{Changed, ViewError};
 
 use crate::answer::Ready;
+use crate::availability::Availability;
 use crate::breaker::{self, Breaker};
 use crate::cache::Cache;
 use crate::draw::Cohorts;
@@ -94,6 +95,7 @@ pub struct Parts {
     pub(crate) documents: Cache<Document, Ready>,
     pub(crate) seats: Cache<ShowingId, Option<Shown>>,
     pub(crate) reserved: Cache<PlanName, Reserved>,
+    pub(crate) availability: Cache<(), Availability>,
     pub(crate) sales: Cache<(), Sales>,
     pub(crate) names: SeatNames,
     pub(crate) lists: Lists,
@@ -141,6 +143,7 @@ impl QueryState {
             documents: Cache::default(),
             seats: Cache::default(),
             reserved: Cache::default(),
+            availability: Cache::default(),
             sales: Cache::default(),
             names,
             lists: Lists::default(),

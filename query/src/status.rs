@@ -228,6 +228,10 @@ pub(crate) struct StatusDocument<'a> {
     /// Held seats may become available again.
     #[schema(example = false)]
     sold_out: bool,
+    /// Present only if every showing is cancelled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false, example = false)]
+    cancelled: bool,
     rules: Rules,
     rate: Rate,
     /// Null while no visitors are being admitted.
@@ -309,6 +313,7 @@ fn document<'a>(
         seats_stale: inventory.is_stale(),
         seats_unknown: halls.is_none(),
         sold_out,
+        cancelled: halls.is_some_and(|halls| halls.showings.value.are_all_cancelled()),
         rules: Rules {
             payment: status.policy.payment,
             max_seats: status.policy.max_seats,
@@ -405,6 +410,11 @@ impl Status {
 
     pub(crate) fn is_rehearsal(&self) -> bool {
         is_rehearsal(&self.opening, &self.line.title)
+    }
+
+    /// The seat counts and showings, unless they are stale.
+    pub(crate) fn current_halls(&self) -> Option<&Halls> {
+        self.inventory.halls.as_ref().filter(|_| !self.inventory.is_stale())
     }
 
     /// The showings that it is about, if they are known.
