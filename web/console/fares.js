@@ -1,12 +1,13 @@
 // @ts-check
-// What a seat costs at a showing, by ticket type. The rule is that of `Prices::fare` in events/src/prices.rs.
+// Price lists and ticket types in the console. The fare rules are those of the visitors' pages.
 
 import { number, titled } from "./say.js";
+import { Fares } from "../seats/fares.js";
 
 /**
  * @typedef {import("./say.js").Price} Price
- * @typedef {{name: string, titles?: Record<string, string>, category_prices?: Record<string, Price>}} TicketType
- * @typedef {{category_prices?: Record<string, Price>, seat_prices?: Record<string, Price>, ticket_types?: TicketType[]}} Prices
+ * @typedef {import("../seats/fares.js").TicketType} TicketType
+ * @typedef {import("../seats/fares.js").PriceList} Prices
  * @typedef {Required<Prices> & {categories: Map<string, string>}} PriceList `categories` has each seat's
  * @typedef {{type: string | null, price: Price | null}} Fare
  */
@@ -18,30 +19,16 @@ export function priceListOf({ seating, details: { category_prices = {}, seat_pri
 }
 
 /** A plan's prices with a showing's own. @param {PriceList} plan @param {Prices | null} [own] @returns {PriceList} */
-export const overridden = (plan, own) => ({
-  categories: plan.categories,
-  category_prices: { ...plan.category_prices, ...own?.category_prices },
-  seat_prices: { ...plan.seat_prices, ...own?.seat_prices },
-  ticket_types: own?.ticket_types?.length ? own.ticket_types : plan.ticket_types,
-});
+export const overridden = (plan, own) => ({ categories: plan.categories, ...new Fares(plan, own ?? {}).merged });
 
 /** Empty where nothing has a price. @param {PriceList} list */
 export const currencyOf = (list) => [list.category_prices, list.seat_prices, ...list.ticket_types.map((type) => type.category_prices ?? {})]
   .flatMap((prices) => Object.values(prices))[0]?.currency ?? "";
 
-/** @param {Record<string, Price> | undefined} prices @param {string} name */
-const listed = (prices, name) => (prices && Object.hasOwn(prices, name) ? prices[name] : null);
-
 /** The fares at which a seat is sold, the default first. @param {PriceList} list @param {string} seat @returns {Fare[]} */
 export function faresOf(list, seat) {
-  const [category, own, [first, ...others]] = [list.categories.get(seat) ?? "", listed(list.seat_prices, seat), list.ticket_types];
-  return [
-    { type: first?.name ?? null, price: own ?? listed(list.category_prices, category) },
-    ...others.flatMap(({ name, category_prices: prices }) => {
-      const price = listed(prices, category);
-      return price ? [{ type: name, price: own ?? price }] : [];
-    }),
-  ];
+  const [fares, category] = [new Fares(list), list.categories.get(seat) ?? ""];
+  return fares.types.length > 0 ? fares.offers(seat, category) : [{ type: null, price: fares.standard(seat, category) }];
 }
 
 /** A booking keeps a type that is no longer sold, and then has only its name. @param {TicketType[]} types @param {string} name */

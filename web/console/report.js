@@ -6,9 +6,13 @@ import { allBookings } from "./door-list.js";
 import { small } from "./hall-drawing.js";
 import { button, html, table } from "./markup.js";
 import { counted, moment, number, say, sums, titled, when } from "./say.js";
+import { byVenue } from "./venue-groups.js";
 import { draw } from "../seats/element.js";
 
-/** @typedef {import("./shell.js").Shell} Shell */
+/**
+ * @typedef {import("./shell.js").Shell} Shell
+ * @typedef {{venue: string, rows: any[]}[]} Venues `venue` is empty if no showing has one.
+ */
 
 const MINUTE_MS = 60_000;
 
@@ -58,11 +62,16 @@ function funnel({ funnel: { joined, admitted, entered, held, booked }, total }) 
   ]);
 }
 
-/** A line for each category, as a stadium has more of them than a page has columns. @param {any} report @param {(id: string) => string} name */
-function revenue({ showings, total }, name) {
+/** A line for each category, as a stadium has more of them than a page has columns. @param {any} report @param {Venues} venues @param {(id: string) => string} name */
+function revenue({ total }, venues, name) {
   const figures = (/** @type {number} */ seats, /** @type {any[]} */ prices) => [number(seats), sums(prices)].map((text) => html("td", { class: "n" }, text));
-  const rows = showings.flatMap((/** @type {any} */ { showing, categories }) =>
-    categories.map((/** @type {any} */ one, /** @type {number} */ at) => [at === 0 && name(showing), one.category, ...figures(one.sold, one.revenue)]));
+  const rows = venues.flatMap(({ venue, rows: showings }) => {
+    const lines = showings.flatMap(({ showing, categories }) =>
+      categories.map((/** @type {any} */ one, /** @type {number} */ at) => [at === 0 && name(showing), one.category, ...figures(one.sold, one.revenue)]));
+    const all = showings.flatMap(({ categories }) => categories);
+    const subtotal = figures(all.reduce((sum, { sold }) => sum + sold, 0), all.flatMap((one) => one.revenue));
+    return venue ? [[html("th", { scope: "row", colspan: 2, class: "venue" }, venue), ...subtotal], ...lines] : lines;
+  });
   if (total.house_booked > 0) rows.push([say("Booked by staff", "직원이 예매"), "", ...figures(total.house_booked, total.house_value)]);
   rows.push([say("All", "합계"), "", ...figures(total.booked, [...total.revenue, ...total.house_value])]);
   const heads = [say("Seats", "좌석"), say("Amount", "금액")].map((text) => html("th", { scope: "col", class: "n" }, text));
@@ -72,13 +81,13 @@ function revenue({ showings, total }, name) {
 /** @param {Record<string, number>} figures */
 const onSale = ({ free, held, booked }) => free + held + booked;
 
-/** @param {any} report @param {(id: string) => string} name @param {Shell} shell */
-function shares({ showings, sell_through: told }, name, { zone }) {
+/** @param {any} report @param {Venues} venues @param {(id: string) => string} name @param {Shell} shell */
+function shares({ sell_through: told }, venues, name, { zone }) {
   const minutes = /** @type {any[]} */ (told).map((row) => ({ ...row, at: Date.parse(row.minute) })).sort((a, b) => a.at - b.at);
   if (minutes.length === 0) return html("p", {}, say("Nothing is sold yet.", "아직 판매된 좌석이 없습니다."));
   const [from, to] = [minutes[0].at, minutes.at(-1).at + MINUTE_MS];
   const x = (/** @type {number} */ at) => (at - from) / MINUTE_MS;
-  const lines = showings.filter(onSale).map((/** @type {any} */ showing) => {
+  const line = (/** @type {any} */ showing) => {
     const own = minutes.filter((row) => row.showing === showing.showing).map(({ at, sold }) => ({ at, share: Math.min(100, 100 * sold / onSale(showing)) }));
     const last = own.at(-1)?.share ?? 0;
     const drawing = draw("svg", { "aria-hidden": "true" });
@@ -87,7 +96,8 @@ function shares({ showings, sell_through: told }, name, { zone }) {
     const [half, all] = [50, 100].map((least) => own.find(({ share }) => share >= least)).map((row) => row && when(row.at, zone));
     const notes = [`${Math.floor(last)} %`, half && say(`half at ${half}`, `절반 ${half}`), all && say(`all at ${all}`, `매진 ${all}`)];
     return html("li", {}, html("b", {}, name(showing.showing)), html("small", {}, notes.filter(Boolean).join(", ")), drawing);
-  });
+  };
+  const lines = venues.flatMap(({ venue, rows }) => [venue && rows.some(onSale) && html("li", {}, html("h4", {}, venue)), ...rows.filter(onSale).map(line)]);
   return html("ul", { class: "shares" }, lines, html("li", {}, [from, to].map((at) => html("small", {}, when(at, zone)))));
 }
 
@@ -111,6 +121,8 @@ export async function mount(section, shell) {
     const showing = showings.get(id);
     return showing ? `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}` : id;
   };
+  const venues = byVenue(report.showings, shell.showings, document.documentElement.lang)
+    .map(({ venue, rows }, _, { length }) => ({ venue: venue || (length > 1 ? say("Other venues", "기타 장소") : ""), rows }));
   const fullest = showings.get(/** @type {any[]} */ (report.showings).toSorted((a, b) => b.booked - a.booked)[0]?.showing);
   const [sold, all, bookings] = [number(total.booked), number(onSale(total)), counted(total.bookings, "booking", "건")];
   const [opens, now] = [shell.status.opens_at, shell.now()].map((at) => moment(at, shell.zone));
@@ -124,8 +136,8 @@ export async function mount(section, shell) {
       html("p", { class: "acts" }, button(say("Print", "인쇄"), () => print()))),
     fullest ? await wentFirst(shell, fullest) : "",
     part("funnel", say("Who came, and who bought", "온 사람과 산 사람"), funnel(report)),
-    part("money", say("Revenue", "매출"), revenue(report, name)),
-    part("through", say("How fast it sold", "얼마나 빨리 팔렸나"), shares(report, name, shell)),
+    part("money", say("Revenue", "매출"), revenue(report, venues, name)),
+    part("through", say("How fast it sold", "얼마나 빨리 팔렸나"), shares(report, venues, name, shell)),
     part("refusals", say("What people were refused", "무엇이 안 됐나"), refusals.length > 0
       ? bars(refusals.map((/** @type {any} */ { reason, count }) => [refusal(reason), count]))
       : html("p", { class: "soft" }, say("Nothing so far. It is counted once a minute.", "아직 없습니다. 1분마다 집계합니다."))),

@@ -28,7 +28,8 @@ export function moving(shell, { booking, from, look, list }, ended) {
   function show() {
     const row = (/** @type {string} */ name, /** @type {Seat[]} */ seats) =>
       html("tr", {}, html("th", { scope: "row" }, name), html("td", {}, namesOf(seats)), html("td", {}, totalOf(list, seats)));
-    redraw(swap, row(say("Now", "지금"), from), row(say("Then", "변경"), to));
+    const heads = html("tr", {}, html("td", {}), [say("Seats", "좌석"), say("List price", "정가")].map((text) => html("th", { scope: "col" }, text)));
+    redraw(swap, heads, row(say("Now", "지금"), from), row(say("Then", "변경"), to));
     agree.disabled = pricesOf(to) !== pricesOf(from) || to.every((seat) => from.includes(seat));
   }
 
@@ -48,7 +49,7 @@ export function moving(shell, { booking, from, look, list }, ended) {
       field(say("Broken? Say how, and what they leave is blocked", "파손이면 사유를 쓰세요. 비는 좌석은 판매 중지됩니다"), broken, "wide"),
       acts([agree, button(say("Leave them where they are", "그대로 두기"), () => ended(from))]),
       html("p", { class: "soft" },
-        say("The reference stays the same, and the shop is told.", "예매 번호는 그대로이고, 예매 사이트에 알립니다."))),
+        say("The reference and the amount paid stay the same, and the shop is told.", "예매 번호와 결제 금액은 그대로이고, 예매 사이트에 알립니다."))),
     marks: (/** @type {Seat} */ seat) => (to.includes(seat) ? "to" : from.includes(seat) ? "from" : fits(seat) ? "" : "faint"),
     /** @param {Seat} seat */
     pick(seat) {

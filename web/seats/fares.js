@@ -28,6 +28,17 @@ export class Fares {
     this.types = (showing.ticket_types?.length ? showing.ticket_types : plan.ticket_types) ?? [];
   }
 
+  /** Both price lists as one.
+   * @returns {Required<PriceList>} */
+  get merged() {
+    const { plan, showing } = this;
+    return {
+      category_prices: { ...plan.category_prices, ...showing.category_prices },
+      seat_prices: { ...plan.seat_prices, ...showing.seat_prices },
+      ticket_types: this.types,
+    };
+  }
+
   /** @param {string} category */
   ofCategory(category) { return priceOf(this.showing.category_prices, category) ?? priceOf(this.plan.category_prices, category); }
 

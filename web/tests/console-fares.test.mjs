@@ -9,6 +9,7 @@ import { faresOf, overridden, priceListOf } from "../console/fares.js";
 import { inKorean } from "../console/problems.js";
 import { byPosition } from "../console/seat-order.js";
 import { typeFault, typedTypes } from "../console/ticket-types.js";
+import { byVenue } from "../console/venue-groups.js";
 
 const won = (amount) => ({ amount, currency: "KRW" });
 
@@ -50,6 +51,13 @@ test("rows sort A, B, Z, AA, and seats by their number", () => {
   const names = ["2 1", "10 1", "A 2", "A 10", "B 1", "Z 1", "AA 1", "AB 1"];
   const places = names.toReversed().map((seat) => ({ zone: "", row: seat.split(" ")[0], number: seat.split(" ")[1], seat }));
   assert.deepEqual(places.sort(byPosition).map(({ seat }) => seat), names);
+});
+
+test("the report groups showings by region and venue, then by time", () => {
+  const showings = [["tent", 1], ["late", 3, "Gangnam", "Seoul"], ["beach", 4, "Haeundae", "Busan"], ["early", 2, "Gangnam", "Seoul"]]
+    .map(([showing, day, venue, region]) => ({ showing, starts_at: `2035-01-0${day}T10:00:00Z`, venue, region }));
+  const groups = byVenue(showings, showings, "en").map(({ venue, rows }) => `${venue}: ${rows.map(({ showing }) => showing)}`);
+  assert.deepEqual(groups, ["Busan · Haeundae: beach", "Seoul · Gangnam: early,late", ": tent"]);
 });
 
 test("a new draft asks for payment only where there is a shop, and an old one is warned of the API's defaults", () => {
