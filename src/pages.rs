@@ -18,10 +18,10 @@ use usher_http::problem::Problem;
 
 /// Scripts and styles come from here alone, posters over HTTPS, nothing is inline, and
 /// nobody frames a page. The only scripts that a page names are its workers: for
-/// notifications, and for a door without a network.
+/// notifications, and for a door or a ticket without a network.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' https:; \
      connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'; \
-     require-trusted-types-for 'script'; trusted-types worker";
+     require-trusted-types-for 'script'; trusted-types worker ticket-worker";
 /// A new version is seen at once; what is unchanged is not sent again.
 const CACHE: &str = "public, max-age=0, must-revalidate";
 const IMMUTABLE: &str = "public, max-age=31536000, immutable";
@@ -39,6 +39,7 @@ struct File {
 const LOGO: &str = "/web/logo";
 const CONSOLE: &str = "console/console.html";
 const DOOR_WORKER: &str = "console/door-worker.js";
+const TICKET_WORKER: &str = "seats/ticket-worker.js";
 const PERMISSIONS: HeaderName = HeaderName::from_static("permissions-policy");
 const HTML: &str = "text/html; charset=utf-8";
 const STYLE: &str = "text/css; charset=utf-8";
@@ -218,6 +219,7 @@ fn send_file(file: &File, headers: &HeaderMap) -> Response {
             ([(PERMISSIONS, "camera=(self), geolocation=(), microphone=()")], response).into_response()
         }
         DOOR_WORKER => ([("service-worker-allowed", "/console")], response).into_response(),
+        TICKET_WORKER => ([("service-worker-allowed", "/openings/")], response).into_response(),
         _ => response,
     }
 }

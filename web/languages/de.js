@@ -92,6 +92,7 @@ const page = {
   missingText: "Prüfen Sie die Adresse.",
   loading: "Einen Moment…",
   offline: "Keine Verbindung. Ihr Platz bleibt; wir versuchen es von selbst wieder.",
+  noConnection: "Keine Verbindung.",
   seatsStale: "Die Anzeige freier Plätze ist möglicherweise veraltet. Die Warteschlange ist nicht betroffen.",
   busy: "Gerade ist viel los. Ihr Platz bleibt; wir versuchen es von selbst wieder.",
   manyJoins: "Gerade stellen sich viele an. Wir versuchen es von selbst wieder.",
@@ -116,7 +117,18 @@ const page = {
   liveAhead: (ahead, estimate) => `Vor Ihnen: ${ahead}. ${estimate}`,
 };
 
-const list = { title: "Vorverkauf", none: "Zurzeit gibt es keinen Vorverkauf.", failed: "Die Liste lässt sich gerade nicht zeigen. Bitte neu laden." };
+const list = {
+  title: "Vorverkauf",
+  current: "Im Verkauf und demnächst",
+  none: "Zurzeit gibt es keinen Vorverkauf.",
+  failed: "Die Liste konnte nicht geladen werden.",
+  retry: "Erneut versuchen",
+  mine: "Tickets auf diesem Gerät",
+  mineNote: "Öffnen Sie ein Ticket, um Änderungen zu sehen.",
+  opens: (at) => `Verkaufsstart: ${at}`,
+  closes: (at) => `Verkaufsende: ${at}`,
+  states: { scheduled: "Demnächst", open: "Im Verkauf", paused: "Pausiert", draining: "Warteschlange geschlossen", soldOut: "Ausverkauft", cancelled: "Abgesagt" },
+};
 
 const seats = {
   showing: "Vorstellung",
@@ -203,6 +215,7 @@ const seats = {
   extend: "Mehr Zeit",
   release: "Plätze freigeben",
   released: "Sie haben die Plätze freigegeben.",
+  holdLost: (seats) => `Ihre Reservierung für ${seats} wurde aufgehoben.`,
   expired: (seats) => `Die Zeit für ${seats} ist um; die Plätze sind frei für andere.`,
   payText: "Bezahlt wird beim Veranstalter. Sobald er bestätigt, erscheint Ihre Buchung hier von selbst.",
   payWaiting: "Warten auf die Zahlung…",
@@ -235,6 +248,7 @@ const seats = {
   venue: "Ort",
   hall: "Saal",
   door: "Zeigen Sie das am Einlass.",
+  savedCopy: (at) => `Diese Kopie wurde am ${at} gespeichert und ist möglicherweise veraltet. Sie wird aktualisiert, sobald wieder eine Verbindung besteht.`,
   code: "Code für den Einlass",
   calendar: "In den Kalender",
   save: "Ticket speichern",

@@ -92,6 +92,7 @@ const page = {
   missingText: "Check the address.",
   loading: "One moment…",
   offline: "No connection. Your place is kept; trying again by itself.",
+  noConnection: "No connection.",
   seatsStale: "Seat availability may be out of date. The line is not affected.",
   busy: "The service is busy. Your place is kept; trying again by itself.",
   manyJoins: "Many people are getting in line right now. Trying again by itself.",
@@ -116,7 +117,18 @@ const page = {
   liveAhead: (ahead, estimate) => `${ahead} people are ahead of you. ${estimate}`,
 };
 
-const list = { title: "Ticket openings", none: "There are no ticket openings now.", failed: "The list cannot be shown now. Please reload." };
+const list = {
+  title: "Ticket openings",
+  current: "On sale and coming up",
+  none: "There are no ticket openings now.",
+  failed: "The list could not be loaded.",
+  retry: "Try again",
+  mine: "Tickets on this device",
+  mineNote: "Open a ticket to see whether anything has changed.",
+  opens: (at) => `Opens ${at}`,
+  closes: (at) => `Sales end ${at}`,
+  states: { scheduled: "Coming up", open: "On sale", paused: "Paused", draining: "Line closed", soldOut: "Sold out", cancelled: "Cancelled" },
+};
 
 const seats = {
   showing: "Showing",
@@ -203,6 +215,7 @@ const seats = {
   extend: "More time",
   release: "Release seats",
   released: "You released the seats.",
+  holdLost: (seats) => `Your hold on ${seats} was released.`,
   expired: (seats) => `Your time to book ${seats} is over; the seats are free for others.`,
   payText: "The organiser's shop takes the payment. As soon as it confirms, your booking appears here by itself.",
   payWaiting: "Waiting for the payment…",
@@ -235,6 +248,7 @@ const seats = {
   venue: "Venue",
   hall: "Hall",
   door: "Show this at the door.",
+  savedCopy: (at) => `This copy was saved on ${at} and may be out of date. It updates when the connection is back.`,
   code: "Code for the door",
   calendar: "Add to calendar",
   save: "Save the ticket",

@@ -92,6 +92,7 @@ const page = {
   missingText: "Comprueba la dirección.",
   loading: "Un momento…",
   offline: "Sin conexión. Conservas tu sitio; lo intentamos de nuevo solos.",
+  noConnection: "Sin conexión.",
   seatsStale: "La disponibilidad de asientos puede no estar actualizada. La cola no se ve afectada.",
   busy: "Hay mucha gente. Conservas tu sitio; lo intentamos de nuevo solos.",
   manyJoins: "Mucha gente está entrando en la cola. Lo intentamos de nuevo solos.",
@@ -116,7 +117,18 @@ const page = {
   liveAhead: (ahead, estimate) => `Hay ${ahead} personas delante de ti. ${estimate}`,
 };
 
-const list = { title: "Venta de entradas", none: "Ahora no hay ninguna venta.", failed: "No se puede mostrar la lista. Recarga la página." };
+const list = {
+  title: "Venta de entradas",
+  current: "A la venta y próximamente",
+  none: "Ahora no hay ninguna venta.",
+  failed: "No se ha podido cargar la lista.",
+  retry: "Reintentar",
+  mine: "Entradas en este dispositivo",
+  mineNote: "Abre una entrada para ver si ha cambiado algo.",
+  opens: (at) => `Inicio de la venta: ${at}`,
+  closes: (at) => `Fin de la venta: ${at}`,
+  states: { scheduled: "Próximamente", open: "A la venta", paused: "En pausa", draining: "Cola cerrada", soldOut: "Agotado", cancelled: "Cancelado" },
+};
 
 const seats = {
   showing: "Función",
@@ -203,6 +215,7 @@ const seats = {
   extend: "Más tiempo",
   release: "Liberar asientos",
   released: "Has liberado los asientos.",
+  holdLost: (seats) => `Se ha liberado tu reserva de ${seats}.`,
   expired: (seats) => `Se acabó el tiempo para ${seats}; los asientos quedan libres para otros.`,
   payText: "El pago se hace en la web del organizador. En cuanto lo confirme, tu reserva aparece aquí sola.",
   payWaiting: "Esperando el pago…",
@@ -235,6 +248,7 @@ const seats = {
   venue: "Lugar",
   hall: "Sala",
   door: "Enséñalo en la puerta.",
+  savedCopy: (at) => `Esta copia se guardó el ${at} y puede estar desactualizada. Se actualizará cuando vuelva la conexión.`,
   code: "Código para la puerta",
   calendar: "Añadir al calendario",
   save: "Guardar la entrada",

@@ -92,6 +92,7 @@ const page = {
   missingText: "アドレスをご確認ください。",
   loading: "少しお待ちください…",
   offline: "接続が切れました。順番は残っています。自動的に再接続します。",
+  noConnection: "接続されていません。",
   seatsStale: "空席情報が最新でない可能性があります。順番には影響ありません。",
   busy: "混み合っています。順番は残っています。自動的に再試行します。",
   manyJoins: "多くの方が列に並んでいます。自動的に再試行します。",
@@ -116,7 +117,18 @@ const page = {
   liveAhead: (ahead, estimate) => `前に${ahead}人います。${estimate}`,
 };
 
-const list = { title: "チケット販売", none: "現在、販売はありません。", failed: "一覧を表示できません。再読み込みしてください。" };
+const list = {
+  title: "チケット販売",
+  current: "販売中・販売予定",
+  none: "現在、販売はありません。",
+  failed: "一覧を読み込めませんでした。",
+  retry: "再試行",
+  mine: "この端末に保存されたチケット",
+  mineNote: "変更の有無はチケットを開いてご確認ください。",
+  opens: (at) => `販売開始 ${at}`,
+  closes: (at) => `販売終了 ${at}`,
+  states: { scheduled: "販売予定", open: "販売中", paused: "入場一時停止", draining: "受付終了", soldOut: "完売", cancelled: "キャンセル" },
+};
 
 const seats = {
   showing: "上映回",
@@ -203,6 +215,7 @@ const seats = {
   extend: "時間を延ばす",
   release: "座席を解放",
   released: "座席を解放しました。",
+  holdLost: (seats) => `${seats}の仮押さえは解除されました。`,
   expired: (seats) => `${seats}を予約できる時間が終わり、ほかの方が選べるようになりました。`,
   payText: "お支払いは主催者のサイトで行います。確認されると、予約がここに自動的に表示されます。",
   payWaiting: "お支払いを待っています…",
@@ -235,6 +248,7 @@ const seats = {
   venue: "会場",
   hall: "ホール",
   door: "入場のときに見せてください。",
+  savedCopy: (at) => `${at}に保存されたチケットです。最新の情報ではない可能性があります。接続が戻ると更新されます。`,
   code: "入場コード",
   calendar: "カレンダーに追加",
   save: "チケットを保存",

@@ -92,6 +92,7 @@ const page = {
   missingText: "주소를 확인해 주세요.",
   loading: "잠시만 기다려 주세요…",
   offline: "연결이 끊겼습니다. 순서는 유지되며 자동으로 다시 연결합니다.",
+  noConnection: "인터넷에 연결되어 있지 않습니다.",
   seatsStale: "잔여 좌석 정보가 최신이 아닐 수 있습니다. 대기 순서에는 영향이 없습니다.",
   busy: "접속이 많습니다. 순서는 유지되며 자동으로 다시 시도합니다.",
   manyJoins: "지금 많은 분이 대기열에 들어가고 있습니다. 자동으로 다시 시도합니다.",
@@ -116,7 +117,18 @@ const page = {
   liveAhead: (ahead, estimate) => `내 앞에 ${ahead}명이 있습니다. ${estimate}`,
 };
 
-const list = { title: "예매 목록", none: "지금은 예매가 없습니다.", failed: "목록을 표시할 수 없습니다. 새로고침해 주세요." };
+const list = {
+  title: "예매 목록",
+  current: "판매 중·오픈 예정",
+  none: "지금은 예매가 없습니다.",
+  failed: "목록을 불러오지 못했습니다.",
+  retry: "다시 시도",
+  mine: "이 기기에 저장된 티켓",
+  mineNote: "변경 사항은 티켓을 열어 확인해 주세요.",
+  opens: (at) => `티켓 오픈 ${at}`,
+  closes: (at) => `예매 마감 ${at}`,
+  states: { scheduled: "오픈 예정", open: "예매 중", paused: "입장 일시 중지", draining: "대기 접수 마감", soldOut: "매진", cancelled: "취소됨" },
+};
 
 const seats = {
   showing: "회차",
@@ -203,6 +215,7 @@ const seats = {
   extend: "시간 연장",
   release: "선택 취소",
   released: "좌석 선택을 취소했습니다.",
+  holdLost: (seats) => `${seats} 좌석의 선점이 해제되었습니다.`,
   expired: (seats) => `${seats} 좌석의 예매 시간이 끝나 다른 분이 선택할 수 있습니다.`,
   payText: "결제는 주최 측 사이트에서 진행됩니다. 결제가 확인되면 예매 내역이 여기에 자동으로 표시됩니다.",
   payWaiting: "결제를 기다리는 중…",
@@ -235,6 +248,7 @@ const seats = {
   venue: "장소",
   hall: "상영관",
   door: "입장할 때 보여 주세요.",
+  savedCopy: (at) => `${at}에 저장된 티켓으로, 최신 정보가 아닐 수 있습니다. 연결되면 자동으로 갱신됩니다.`,
   code: "입장 코드",
   calendar: "캘린더에 저장",
   save: "티켓 저장",

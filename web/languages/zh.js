@@ -92,6 +92,7 @@ const page = {
   missingText: "请检查地址。",
   loading: "请稍候…",
   offline: "网络已断开。您的位置保留，正在自动重连。",
+  noConnection: "网络未连接。",
   seatsStale: "余座信息可能不是最新的。排队不受影响。",
   busy: "服务繁忙。您的位置保留，正在自动重试。",
   manyJoins: "很多人正在加入队伍，正在自动重试。",
@@ -116,7 +117,18 @@ const page = {
   liveAhead: (ahead, estimate) => `前面还有${ahead}人。${estimate}`,
 };
 
-const list = { title: "售票", none: "目前没有售票。", failed: "无法显示列表，请刷新。" };
+const list = {
+  title: "售票",
+  current: "在售及即将开售",
+  none: "目前没有售票。",
+  failed: "无法加载列表。",
+  retry: "重试",
+  mine: "保存在本设备上的票",
+  mineNote: "打开票券可查看是否有变动。",
+  opens: (at) => `开售时间 ${at}`,
+  closes: (at) => `停售时间 ${at}`,
+  states: { scheduled: "即将开售", open: "在售", paused: "暂停入场", draining: "排队已截止", soldOut: "售罄", cancelled: "已取消" },
+};
 
 const seats = {
   showing: "场次",
@@ -203,6 +215,7 @@ const seats = {
   extend: "延长时间",
   release: "释放座位",
   released: "您已释放座位。",
+  holdLost: (seats) => `您锁定的座位${seats}已被释放。`,
   expired: (seats) => `${seats}的预订时间已过，座位已开放给其他人。`,
   payText: "付款在主办方网站进行。确认后，您的预订会自动显示在这里。",
   payWaiting: "等待付款…",
@@ -235,6 +248,7 @@ const seats = {
   venue: "场馆",
   hall: "影厅",
   door: "入场时请出示。",
+  savedCopy: (at) => `此票保存于${at}，信息可能不是最新的。网络恢复后会自动更新。`,
   code: "入场码",
   calendar: "添加到日历",
   save: "保存票",

@@ -1,48 +1,102 @@
-// The list of openings.
+// @ts-check
+// The start page: the tickets saved on this device, and the openings that are on sale or coming up.
 
+import { storedTickets } from "./stored-tickets.js";
+import { element, say } from "../seats/element.js";
+import { beginning } from "../seats/showings.js";
 import { current } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
 import { dress, organiser } from "../shared/organiser.js";
+import { within } from "../shared/session.js";
 import { called, localMoment } from "../shared/words.js";
 
-const $ = (id) => document.getElementById(id);
+/** @typedef {import("../shared/listing.js").Listed} Listed */
+
+const TIMEOUT_MS = 15_000;
+const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const pathOf = (/** @type {string} */ opening) => `/openings/${encodeURIComponent(opening)}`;
 
 let tag = "en";
-let words = null;
-let openings = null;
-let failed = false;
+/** @type {typeof import("../languages/en.js").default} */
+let said;
+/** @type {Listed[] | "loading" | "failed"} */
+let openings = "loading";
 
-function row(opening) {
-  const [item, link, when] = ["li", "a", "span"].map((name) => document.createElement(name));
-  link.href = `/openings/${encodeURIComponent(opening.opening)}`;
-  link.textContent = called(tag, opening);
-  when.textContent = localMoment(tag, Date.parse(opening.opens_at));
-  link.append(when);
-  item.append(link);
-  return item;
+/** @param {Listed} opening @returns {keyof typeof said.list.states} */
+function stateOf({ state, cancelled, sold_out: isSoldOut }) {
+  if (cancelled) return "cancelled";
+  if (state === "scheduled" || state === "draining") return state;
+  if (isSoldOut) return "soldOut";
+  return state === "paused" ? state : "open";
+}
+
+/** @param {Listed} opening */
+function openingRow(opening) {
+  const [words, state] = [said.list, stateOf(opening)];
+  const at = (/** @type {string} */ time) => localMoment(tag, Date.parse(time));
+  const when = state === "scheduled" ? words.opens(at(opening.opens_at)) : words.closes(at(opening.closes_at));
+  // A poster that does not load leaves the neutral artwork.
+  const poster = opening.poster ? element("img", { alt: "", loading: "lazy", src: opening.poster, onerror: (/** @type {any} */ { target }) => target.remove() }) : null;
+  return element("li", {}, element(
+    "a", { href: pathOf(opening.opening) },
+    element("span", { class: "artwork" }, poster),
+    element(
+      "span", { class: "lines" },
+      element("b", { textContent: called(tag, opening) }),
+      element("span", { class: "state", "data-state": state, textContent: words.states[state] }),
+      state === "cancelled" ? null : element("span", { class: "soft", textContent: when }),
+    ),
+  ));
+}
+
+/** @param {import("../seats/saved-tickets.js").SavedTicket} ticket */
+function ticketRow(ticket) {
+  const { opening, link, showing, seats, reference, isCancelled } = ticket;
+  const details = [showing && beginning(tag, showing), showing && [called(tag, showing), showing.venue].filter(Boolean).join(" · "), [seats, reference].filter(Boolean).join(" · ")];
+  return element("li", {}, element("a", { href: `${pathOf(opening)}${link ? `#ticket=${link}` : ""}` }, element(
+    "span", { class: "lines" },
+    element("b", { textContent: called(tag, ticket) }),
+    isCancelled ? element("span", { class: "state", textContent: said.seats.cancelled }) : null,
+    ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
+  )));
 }
 
 function render() {
+  const words = said.list;
   document.title = [words.title, organiser].filter(Boolean).join(" · ");
-  $("title").textContent = words.title;
-  $("none").hidden = !failed && (openings === null || openings.length > 0);
-  $("none").textContent = failed ? words.failed : words.none;
-  $("list").replaceChildren(...(openings ?? []).map(row));
+  const tickets = storedTickets(Date.now());
+  $("mine").hidden = tickets.length === 0;
+  $("list-title").classList.toggle("unseen", tickets.length === 0);
+  $("tickets").replaceChildren(...tickets.map(ticketRow));
+  const texts = { title: words.title, "mine-title": words.mine, "mine-note": words.mineNote, "list-title": words.current, retry: openings === "failed" ? words.retry : null };
+  for (const [id, text] of Object.entries(texts)) say($(id), text);
+  const listed = Array.isArray(openings) ? openings : [];
+  say($("none"), openings === "loading" ? said.page.loading : openings === "failed" ? words.failed : listed.length === 0 ? words.none : null);
+  $("list").replaceChildren(...listed.map(openingRow));
+}
+
+async function load() {
+  openings = "loading";
+  render();
+  try {
+    const found = await current(async (url) => {
+      const answer = await fetch(url, { credentials: "omit", signal: within(TIMEOUT_MS) });
+      if (!answer.ok) throw new Error(`${url}: ${answer.status}`);
+      return answer.json();
+    });
+    openings = found.sort((a, b) => Number(a.cancelled ?? false) - Number(b.cancelled ?? false) || Date.parse(a.opens_at) - Date.parse(b.opens_at));
+  } catch {
+    openings = "failed";
+  }
+  render();
 }
 
 dress();
-await languageMenu((chosen, { list }) => {
-  [tag, words] = [chosen, list];
+await languageMenu((chosen, all) => {
+  [tag, said] = [chosen, all];
   render();
 });
-try {
-  openings = await current(async (url) => {
-    const answer = await fetch(url, { credentials: "omit" });
-    if (!answer.ok) throw new Error(`${url}: ${answer.status}`);
-    return answer.json();
-  });
-  openings.sort((a, b) => Date.parse(a.opens_at) - Date.parse(b.opens_at));
-} catch {
-  failed = true;
-}
-render();
+$("retry").addEventListener("click", load);
+// The back button restores this page as it was before the booking.
+addEventListener("pageshow", ({ persisted }) => persisted && load());
+await load();

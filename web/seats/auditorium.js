@@ -68,6 +68,11 @@ export class Auditorium {
     this.look(this.#looks ? known ?? (sold[0] ?? list[0])?.showing ?? null : null);
   }
 
+  /** @returns {Promise<Record<string, number>>} The number of seats left, by showing. */
+  async seatsLeft() { return (await this.session.request("GET", `${this.session.base}/showings?seats_left=true`)).seats_left; }
+  /** How often the server allows a waiting page to ask. */
+  get pollAfterMs() { return this.#status.poll_after_ms; }
+
   isOver(shown) { return isOver(shown, this.#status, this.session.now()); }
   /** Whether the showing that is looked at is cancelled or no longer sold. */
   get isOff() {

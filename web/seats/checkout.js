@@ -13,6 +13,8 @@ const LAST_MS = 60_000;
 const PAYMENT_EVERY_MS = 5_000;
 /** Bookings and slow payments change seldom, and many pages stay open with one. */
 const REVIEW_EVERY_MS = 30_000;
+/** How far the page's idea of the server's time may be off. */
+const CLOCKS_DIFFER_MS = 60_000;
 
 export class Checkout {
   busy = false;
@@ -74,6 +76,7 @@ export class Checkout {
   async take(what) {
     const kept = await this.holds.take(what);
     this.#warned.delete(kept.hold);
+    this.holds.forgetLost();
     this.page.onHeld(kept);
     this.page.say(this.page.words.heldNow(this.#names(kept)));
   }
@@ -141,6 +144,7 @@ export class Checkout {
     if (kept.payBy && !await this.page.sure(words.release, `${words.cancelText} ${words.payingLate}`, words.stay, words.release)) return;
     return this.doing(async () => {
       const asOf = await this.holds.release(kept);
+      this.holds.forgetLost();
       await this.page.auditorium.refresh(asOf);
       this.page.notice(this.page.words.released);
       document.getElementById("headline").focus();
@@ -157,19 +161,27 @@ export class Checkout {
       if (!(problem instanceof Problem)) throw problem;
       if (problem.passing) return;
     }
-    if (kept.state === "expired" || kept.state === "released") {
-      // A payment may still arrive and book the seats.
-      const graceEnds = Date.parse(kept.expiresAt) + this.page.status.rules.late_payment_grace_s * 1_000;
-      if (kept.state === "released" || !kept.wasPaying || this.session.now() > graceEnds) this.holds.forget(kept);
-      const isNews = before === "live" || (before === "unknown" && kept.wasPaying);
-      if (isNews && kept.state === "expired") this.page.notice(this.page.words.expired(this.#names(kept)));
-      else if (isNews && kept.wasPaying) this.page.notice(this.page.words.over);
+    // A hold that the visitor released on this page is forgotten already.
+    if (["expired", "released"].includes(kept.state) && this.holds.all.includes(kept)) this.#ended(kept, before);
+    if (before === "expired" && kept.booking) {
+      this.page.notice(null);
+      this.holds.forgetLost();
     }
-    if (before === "expired" && kept.booking) this.page.notice(null);
     if (before !== "unknown" && !hadBooking && kept.booking) await this.#booked(kept);
     else if (kept.booking) this.#showAtDoor(kept);
     this.page.showAll();
     this.page.update();
+  }
+
+  #ended(kept, before) {
+    const overMs = this.session.now() - Date.parse(kept.expiresAt);
+    // A payment may still arrive and book the seats.
+    if (kept.state === "released" || !kept.wasPaying || overMs > this.page.status.rules.late_payment_grace_s * 1_000) this.holds.forget(kept);
+    if (before === kept.state) return;
+    // Cancelling a showing expires its holds ahead of time.
+    const isCutShort = overMs < -CLOCKS_DIFFER_MS || this.page.auditorium.showingOf(kept.showing)?.cancelled;
+    if (kept.state === "released" || isCutShort) this.holds.rememberLost(kept);
+    else if (before === "live" || kept.wasPaying) this.page.notice(this.page.words.expired(this.#names(kept)));
   }
 
   /** Finds out what staff or the shop have done to the holds and tickets. */

@@ -22,10 +22,14 @@ export class Holds {
   extensionsLeft = 0;
   /** Tickets that were sent to this device: not its visitor's to change. */
   found = [];
+  /** The last hold that ended ahead of time, as `{showing, places, wasPaying}`, until the visitor moves on. */
+  lost;
+  #replacedLink = null;
 
   constructor(session, onTrouble) {
     Object.assign(this, { session, onTrouble });
     this.all = (session.recall("holds") ?? []).map((kept) => ({ ...kept, state: "unknown", seats: [], places: [] }));
+    this.lost = session.recall("lost");
   }
 
   get opening() { return this.session.opening; }
@@ -96,6 +100,22 @@ export class Holds {
     this.#keep();
   }
 
+  rememberLost({ showing, places, wasPaying }) {
+    this.lost = { showing, places, wasPaying };
+    this.session.remember("lost", this.lost);
+  }
+
+  forgetLost() {
+    this.lost = null;
+    this.session.forget("lost");
+  }
+
+  /** Whether a saved ticket is no longer this device's. */
+  isGone({ id, link }) {
+    // Another tab may have booked since this one was loaded.
+    return link ? link === this.#replacedLink : !this.session.recall("holds")?.some(({ bookingId }) => bookingId === id);
+  }
+
   async extend(kept) {
     const path = `/holds/${kept.hold}/extensions/${uuid()}`;
     this.#told(kept, await this.#change(kept, "PUT", path, {}));
@@ -153,12 +173,13 @@ export class Holds {
   async find(code) {
     try {
       const { qr, qr_size: size, booking, reference, showing, seats, places } = await this.session.send("POST", `${this.session.base}/codes`, { mine: false, body: { code } });
-      this.found = [{ booking: { booking, reference, state: "booked" }, showing, seats, places, code: { code, qr, size }, isFound: true }];
+      this.found = [{ booking: { booking, reference, state: "booked" }, showing, seats, places, code: { code, qr, size }, isFound: true, link: code }];
     } catch (problem) {
       this.found = [];
+      if (problem.kind === "code-replaced") this.#replacedLink = code;
       if (problem.kind !== "booking-cancelled") throw problem;
       const { showing, reference } = claimsOf(code);
-      this.found = [{ booking: { booking: reference, reference, state: "cancelled" }, showing, seats: [], places: [], isFound: true }];
+      this.found = [{ booking: { booking: reference, reference, state: "cancelled" }, showing, seats: [], places: [], isFound: true, link: code }];
     }
   }
 

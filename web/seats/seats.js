@@ -8,6 +8,7 @@ import { say } from "./element.js";
 import { nearest } from "./hall.js";
 import { showHeld } from "./held-panel.js";
 import { Prices } from "./prices.js";
+import { Purchase } from "./purchase.js";
 import { SeatMap } from "./seat-map.js";
 import { categoryName, seatList, seatName } from "./seat-names.js";
 import * as panels from "./seat-panels.js";
@@ -39,12 +40,16 @@ export class SeatWindow {
   #announced = "";
   /** The showing that the notice is about. */
   #noticeOf = null;
+  /** The `SavedTickets`, once they are loaded. */
+  #saved = null;
+  #loadsSaved = false;
 
   /** `onTicket` hears that the ticket may be something else, as of when; `onChange`
    * that the page shows something else; `sure` asks before what cannot be taken back. */
   constructor({ session, auditorium, changes, onTrouble, onTicket, onChange, sure }) {
     Object.assign(this, { session, auditorium, changes, onTrouble, onTicket, onChange, sure });
     this.checkout = new Checkout(session, this);
+    if (session.recall("tickets")?.length) this.#loadSaved();
     this.best = new Best(({ best, ...more }) => this.takeBest({ ...best, category: this.prices.nameIn(this.auditorium.hall) }, more));
     this.prices = new Prices(() => this.update());
     $("zoom-in").addEventListener("click", () => this.map?.zoom?.nearer());
@@ -59,6 +64,7 @@ export class SeatWindow {
   get #holds() { return this.checkout.holds; }
   /** Whether leaving would release seats. */
   get holding() { return this.#holds.live.length > this.#holds.slow.length; }
+  get hasHolds() { return this.#holds.all.some(({ state }) => ["live", "unknown"].includes(state)); }
   get awaitsPayment() { return this.#holds.slow.length > 0; }
   /** Whether it is not known yet what has become of a payment. */
   get isLoading() { return this.#holds.all.some(({ wasPaying, state, booking }) => wasPaying && !booking && ["unknown", "booked"].includes(state)); }
@@ -77,6 +83,30 @@ export class SeatWindow {
   forgetCancelled() {
     this.#holds.booked.filter((kept) => this.#isCancelled(kept)).forEach((kept) => this.#holds.forget(kept));
     this.#holds.found = [];
+    this.#holds.forgetLost();
+  }
+
+  #loadSaved() {
+    if (this.#loadsSaved) return;
+    this.#loadsSaved = true;
+    import("./saved-tickets.js").then(({ SavedTickets }) => {
+      this.#saved = new SavedTickets(this.session);
+      this.update();
+    }, () => {});
+  }
+
+  /** A saved ticket that stands in for one that the server has not confirmed yet. */
+  get savedTicket() { return this.#saved?.shown[0] ?? null; }
+
+  /** Unlike `render`, this needs nothing from the server. */
+  renderSaved(tag, words) { this.#saved?.render({ tag, words }); }
+
+  /** In the seat window, the hall itself reports a cancelled showing. */
+  #lostHold() {
+    const { words, auditorium, checkout: { holds: { lost } } } = this;
+    if (!lost) return null;
+    const isCancelled = this.scene !== "inside" && auditorium.showingOf(lost.showing)?.cancelled;
+    return [isCancelled && words.showingCancelled, words.holdLost(new Purchase(this, lost, auditorium).names), lost.wasPaying && words.payingLate].filter(Boolean).join(" ");
   }
 
   /** Asks what has become of holds and tickets. */
@@ -95,7 +125,8 @@ export class SeatWindow {
   }
 
   #announce(purchases) {
-    const news = purchases.flatMap((kept) => [...this.#changesOf(kept), ...(kept.booking && this.#isCancelled(kept) ? [this.words.cancelled] : [])]).join(" ");
+    const sentences = purchases.flatMap((kept) => [...this.#changesOf(kept), ...(kept.booking && this.#isCancelled(kept) ? [this.words.cancelled] : [])]);
+    const news = [...new Set(sentences)].join(" ");
     if (news && news !== this.#announced) this.say(news);
     this.#announced = news;
   }
@@ -117,8 +148,9 @@ export class SeatWindow {
   get view() {
     if (this.scene === "paying") return { name: "mine", ...this.#holdScreen(this.#holds.slow.at(-1)) };
     if (this.scene !== "inside") return { name: "" };
-    const chooses = this.#chooses || !this.own;
-    const next = chooses ? this.own && this.words.mySeats : this.#room > 0 && this.words.chooseMore;
+    const isOpen = this.status.state !== "closed";
+    const chooses = (this.#chooses && isOpen) || !this.own;
+    const next = chooses ? this.own && this.words.mySeats : isOpen && this.#room > 0 && this.words.chooseMore;
     const second = next ? { does: "turnOver", text: next } : null;
     const kept = this.#holds.live.at(-1);
     if (chooses || !kept) return { name: chooses ? "map" : "mine", second };
@@ -153,7 +185,10 @@ export class SeatWindow {
     const { hall } = auditorium;
     const context = { words, tag, status, now: this.session.now(), auditorium, checkout, changesOf: (kept) => this.#changesOf(kept) };
     const holds = this.scene === "inside" ? this.#holds.live : this.#holds.slow;
-    showTickets(context, this.#holds.booked, (kept) => this.#isCancelled(kept));
+    const tickets = showTickets(context, this.#holds.booked, (kept) => this.#isCancelled(kept));
+    if (tickets.length > 0) this.#loadSaved();
+    this.#saved?.update(status, tickets, (ticket) => this.#holds.isGone(ticket));
+    say($("hold-lost"), this.#lostHold());
     showHeld(context, holds, (kept) => this.#isBeingPaid(kept));
     this.#announce([...holds, ...this.#holds.booked]);
     const isMap = this.view.name === "map" && !auditorium.isOff;
@@ -310,7 +345,11 @@ export class SeatWindow {
     const code = ticketCode();
     if (code) await this.checkout.find(code);
     await Promise.all(this.#holds.all.map((kept) => this.checkout.look(kept)));
-    if (this.#holds.live.length > 0) this.#chooses = false;
+    if (this.#holds.live.length > 0) {
+      this.#chooses = false;
+      // A screen reader has only been told to choose seats so far.
+      if (!this.#announced) this.say(this.words.heldNow(new Purchase(this, this.#holds.live.at(-1), this.auditorium).names));
+    }
     for (const kept of [...this.#holds.live, ...this.#holds.booked]) {
       this.auditorium.hallOf(kept.showing).then(() => this.update(), () => {});
     }
@@ -356,6 +395,7 @@ export class SeatWindow {
     const { words } = this;
     const state = this.#stateOf(seat);
     this.notice(null);
+    this.#holds.forgetLost();
     if (state === "chosen") {
       this.#chosen = this.#chosen.filter((other) => other !== seat);
       this.say(words.removedNow(this.#name(seat), this.#chosen.length));

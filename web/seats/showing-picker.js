@@ -3,12 +3,14 @@
 
 import { button, element, fill, say } from "./element.js";
 import { dayOf, hours } from "./showings.js";
-import { called } from "../shared/words.js";
+import { Problem, pause, pollIn } from "../shared/session.js";
+import { called, number } from "../shared/words.js";
 
 /** @typedef {import("./showings.js").Showing} Showing */
 
 /** So few showings are listed without filters. */
 const FEW = 8;
+const COUNT_EVERY_MS = 5_000;
 const $ = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
 const folded = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
 const venueOf = (/** @type {Showing} */ { region, venue }) => [region, venue].filter(Boolean).join(" · ");
@@ -30,6 +32,10 @@ export class ShowingPicker {
   /** @type {{words: any, tag: string}} */
   #language = { words: null, tag: "en" };
   #wanted = { venue: "", day: "" };
+  /** Seats left by showing; empty while they are not known.
+   * @type {Map<string, number>} */
+  #left = new Map();
+  #counting = new AbortController();
 
   /** @param {import("./auditorium.js").Auditorium} auditorium */
   constructor(auditorium) {
@@ -55,8 +61,27 @@ export class ShowingPicker {
     const current = this.auditorium.showingOf(this.auditorium.showing);
     if (current) this.#wanted = { venue: venueOf(current), day: dayOf(this.#language.tag, current) };
     $("picker-search").value = "";
+    this.#left.clear();
     this.#show();
     this.dialog.showModal();
+    void this.#count();
+  }
+
+  /** Only an open picker asks for the counts. */
+  async #count() {
+    this.#counting.abort();
+    this.#counting = new AbortController();
+    const { signal } = this.#counting;
+    while (this.dialog.open && !signal.aborted) {
+      try {
+        this.#left = new Map(Object.entries(await this.auditorium.seatsLeft()));
+      } catch (problem) {
+        if (!(problem instanceof Problem)) throw problem;
+        this.#left.clear();
+      }
+      this.#show();
+      await pause(pollIn(Math.max(COUNT_EVERY_MS, this.auditorium.pollAfterMs)), signal);
+    }
   }
 
   #show() {
@@ -81,12 +106,17 @@ export class ShowingPicker {
       const choice = button("showing", "", choose, { value: showing.showing, disabled: over[nth], "aria-current": String(showing.showing === auditorium.showing) });
       const state = over[nth] && (showing.cancelled ? words.calledOff : words.saleEnded);
       choice.append(
-        element("b", { textContent: [hours(tag, showing), state].filter(Boolean).join(" · ") }),
+        element("b", {}, [hours(tag, showing), state].filter(Boolean).join(" · "), " ", element("span", { class: "seats-left" })),
         element("span", { textContent: dayOf(tag, showing) }),
         element("span", { textContent: [called(tag, showing), showing.venue].filter(Boolean).join(" · ") }),
       );
       return element("li", {}, choice);
     }));
+    // Changed in place, so that a new count does not replace the button under a finger.
+    $("picker-times").querySelectorAll(".seats-left").forEach((count, nth) => {
+      const left = over[nth] ? undefined : this.#left.get(listed[nth].showing);
+      say(count, left === undefined ? null : left > 0 ? words.left(number(tag, left)) : words.soldOut);
+    });
   }
 
   /**

@@ -4,7 +4,7 @@
 
 /** The languages of the visitors' pages, by their own names.
  * @type {Record<string, string>} */
-const LANGUAGES = { ko: "한국어", en: "English", ja: "日本語", zh: "中文", de: "Deutsch", es: "Español" };
+export const LANGUAGES = { ko: "한국어", en: "English", ja: "日本語", zh: "中文", de: "Deutsch", es: "Español" };
 const STORED = "usher:language";
 
 /** The language that was chosen, or the browser's, of those that there are.

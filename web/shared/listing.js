@@ -6,7 +6,8 @@ const PAGE = 100;
 
 /**
  * An opening's status, as far as lists show it.
- * @typedef {{opening: string, title: string, state: string, opens_at: string}} Listed
+ * @typedef {{opening: string, title: string, titles?: Record<string, string>, poster?: string, state: string, opens_at: string, closes_at: string,
+ *   sold_out: boolean, cancelled?: boolean}} Listed
  * @typedef {{openings: Listed[], next: string | null}} Page
  */
 

@@ -1,9 +1,10 @@
 // @ts-check
-// The visitors' page stays true while staff and the shop change prices, showings and bookings: live, and after a reload.
+// Ticket types, slow payments, the picker of showings and blocked site data. Staff actions are in fan-states.test.mjs.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
+import { known } from "./console.mjs";
 import { twoHalls } from "./halls.mjs";
 import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 
@@ -51,12 +52,10 @@ async function inside(context, opening) {
   return page;
 }
 
-test("ticket types are chosen per seat, and the ticket follows whatever staff do to it", async () => {
+test("ticket types are chosen per seat and keep their price, and a fan whose showing is cancelled gets in line again", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { cancel_until_s: 3_600, hold_for_s: 900, stay_for_s: 900 }, halls: halls(), poster: POSTER });
-  const [context, friend] = [await visitor(browser, SMALL_PHONE), await visitor(browser, DESKTOP)];
-  for (const each of [context, friend]) {
-    await each.route(POSTER, (/** @type {any} */ route) => route.fulfill({ contentType: "image/svg+xml", body: '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="600"><rect width="400" height="600" fill="peru"/></svg>' }));
-  }
+  const context = await visitor(browser, SMALL_PHONE);
+  await context.route(POSTER, (/** @type {any} */ route) => route.fulfill({ contentType: "image/svg+xml", body: '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="600"><rect width="400" height="600" fill="peru"/></svg>' }));
   const page = await inside(context, opening);
   const showing = (/** @type {object} */ change) => service.operate("PATCH", `${opening}/showings/evening`, change);
   const mapShare = async () => ((await page.locator("#map").boundingBox())?.height ?? 0) / 664;
@@ -87,46 +86,24 @@ test("ticket types are chosen per seat, and the ticket follows whatever staff do
 
   const kept = await page.evaluate((key) => JSON.parse(localStorage.getItem(key) ?? "")[0], `usher:${opening}:holds`);
   const booking = `${opening}/bookings/${kept.bookingId}`;
-  const sent = await open(friend, `${service.base}/openings/${opening}#ticket=${kept.code.code}`);
-  await shows(sent, "#bookings", "Youth ₩20,000");
   await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: kept.code.code, seats: ["G7"] });
   await page.click("#bookings [name^=cancel]");
   await page.click("#confirm-go");
   await shows(page, "#seat-notice", "이미 입장한 티켓");
 
-  /** @type {[() => Promise<unknown>, string, string, string][]} What staff do; what the buyer reads; where the friend reads what. */
-  const actions = [
-    [() => showing({ starts_at: inHours(48) }), "일시가 변경되었습니다", "#bookings", "The time has changed"],
-    [() => service.operate("PATCH", booking, { seats: ["G7", "G6"] }), "좌석이 변경되었습니다", "#bookings", "Your seats have changed"],
-    [() => service.operate("DELETE", `${booking}/code`), "재발급되었습니다", "#seat-notice", "code was replaced"],
-  ];
-  for (const [act, own, where, friends] of actions) {
-    await act();
-    for (const each of [page, sent]) await lookAgain(each);
-    await shows(page, "#seat-live", own);
-    await shows(sent, where, friends);
-  }
-  assert.equal(await sent.locator("#bookings .code").count(), 0);
-  await Promise.all([page.reload(), sent.reload()]);
-  for (const [, own] of actions) await shows(page, "#bookings", own);
-  await shows(sent, "#seat-notice", "code was replaced");
-  await page.waitForSelector("#bookings .code");
+  await service.operate("DELETE", `${booking}/code`);
+  await lookAgain(page);
+  await shows(page, "#seat-live", "재발급되었습니다");
   await page.click("#why");
   await shows(page, "#story li", "G열 7, 8번 좌석이 예매되었습니다");
   await shows(page, "#story li", "재발급");
   await page.click("#story-close");
 
   await showing({ cancelled: true });
-  for (const arrive of [() => {}, () => page.reload()]) {
-    await arrive();
-    await shows(page, "#bookings", "이 회차는 취소되었습니다");
-    await shows(page, "#seat-live", "이 회차는 취소되었습니다");
-    assert.equal(await page.locator("#bookings .code").count(), 0);
-  }
-  await looksWell(page, "ticket-called-off-phone");
+  await shows(page, "#bookings", "이 회차는 취소되었습니다");
   await page.click("#main-action");
   await scene(page, "turn");
-  await done(context, friend);
+  await done(context);
 });
 
 test("seats wait for a slow payment after the visitor has left, and the booking is found later", async () => {
@@ -158,26 +135,9 @@ test("seats wait for a slow payment after the visitor has left, and the booking 
   await done(context);
 });
 
-test("a hold says that its showing is postponed or cancelled, and then cannot be paid for", async () => {
-  const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant" }, halls: halls() });
-  const context = await visitor(browser, SMALL_PHONE);
-  const page = await inside(context, opening);
-  await page.click("#best-take");
-  await page.waitForSelector("#held a.main");
-  await looksWell(page, "types-held-phone");
-  await service.operate("PATCH", `${opening}/showings/evening`, { starts_at: inHours(48) });
-  await shows(page, "#held", "일시가 변경되었습니다");
-  await service.operate("PATCH", `${opening}/showings/evening`, { cancelled: true });
-  for (const arrive of [() => {}, () => page.reload()]) {
-    await arrive();
-    await shows(page, "#held, #showing-notice", "이 회차는 취소되었습니다");
-    assert.equal(await page.locator(":is(#held a.main, #best-take):visible").count(), 0);
-  }
-  await done(context);
-});
-
-test("a showing is picked by venue, date and time, and stays picked when it is postponed or cancelled", async () => {
+test("a showing is picked by venue, date and time, with its seats left, and stays picked when it is cancelled", async () => {
   const { plans, details } = twoHalls();
+  Object.assign(details.small, { kinds: { A1: "house", A2: "house", A3: "house" } });
   const showings = [["Seoul", "Lumen Gangnam"], ["Busan", "Lumen Haeundae"]].flatMap(([region, venue]) => [24, 27, 48, 51, 72].map((hours) => (
     { showing: `${region.toLowerCase()}-${hours}`, title: "Hall 2", venue, region, plan: "small", starts_at: inHours(hours) }
   )));
@@ -187,18 +147,16 @@ test("a showing is picked by venue, date and time, and stays picked when it is p
   await page.click("#showing");
   await page.fill("#picker-search", "busan");
   await page.selectOption("#picker-day", { index: await page.locator("#picker-day option").count() - 1 });
+  await shows(page, "#picker [value=busan-72]", "21 left");
+  await service.operate("PATCH", `${opening}/showings/busan-72/seats`, { block: [..."BCD"].flatMap((row) => [1, 2, 3, 4, 5, 6].map((seat) => row + seat)).concat("A4", "A5", "A6"), reason: "stage" });
+  await shows(page, "#picker [value=busan-72]", "Sold out");
   await looksWell(page, "picker-phone");
   await page.click("#picker [value=busan-72]");
   await shows(page, "#showing", "Lumen Haeundae");
-  for (const [change, news] of /** @type {[object, string][]} */ ([[{ starts_at: inHours(96) }, "The time has changed"], [{ cancelled: true }, "This showing is cancelled. Please choose another"]])) {
-    await service.operate("PATCH", `${opening}/showings/busan-72`, change);
-    await shows(page, "#showing-notice[role=alert]", news);
-    await page.reload();
-    await shows(page, "#showing-notice", news);
-    await shows(page, "#showing", "Lumen Haeundae");
-  }
-  assert.equal(await page.isVisible("#hall-aside"), false, "no seats are left in a cancelled showing");
-  await looksWell(page, "showing-called-off-phone");
+  await service.operate("PATCH", `${opening}/showings/busan-72`, { cancelled: true });
+  await page.reload();
+  await shows(page, "#showing-notice", "This showing is cancelled");
+  await shows(page, "#showing", "Lumen Haeundae");
   await done(context);
 });
 
@@ -217,5 +175,22 @@ test("a browser that blocks site data gets live news, and is told that a reload 
   await shows(page, "#reload-note", "you would lose your place");
   await service.operate("PATCH", `${opening}/showings/evening`, { cancelled: true });
   await shows(page, "#headline", "This event is cancelled");
+  await page.goto(`${service.base}/`);
+  await shows(page, `#list [href$="${opening}"]`, "Cancelled");
   await done(context);
+});
+
+test("seats left follow holds, leave out house seats and cancelled showings, and do not change the list's version", async () => {
+  const opening = await service.schedule({ opensInS: 1_800, halls: twoHalls() });
+  const listed = async (/** @type {{as_of: string}} */ { as_of: asOf }) => known(service, opening, `/showings?seats_left=true&after=${asOf}`);
+  const hold = (/** @type {string} */ showing, /** @type {string[]} */ seats) => service.operate("PUT", `${opening}/holds/${randomUUID()}`, { showing, seats });
+  // Of the large hall's 216 seats one is blocked, and A3 is the house's.
+  const first = await listed(await hold("late", ["A1", "A2"]));
+  assert.deepEqual(first.seats_left, { evening: 214, late: 22 });
+  const second = await listed(await hold("evening", ["G7"]));
+  assert.deepEqual([second.seats_left, second.showings_version], [{ evening: 213, late: 22 }, first.showings_version]);
+  assert.equal((await listed(await service.operate("PATCH", `${opening}/showings/evening/seats`, { free: ["A3"] }))).seats_left.evening, 214);
+  assert.deepEqual((await listed(await service.operate("PATCH", `${opening}/showings/late`, { cancelled: true }))).seats_left, { evening: 214, late: 0 });
+  assert.equal((await known(service, opening, "/showings")).seats_left, undefined);
+  assert.equal((await known(service, opening)).cancelled, undefined, "one showing is still on");
 });

@@ -57,7 +57,7 @@ test("the scene follows the seats once the queue ticket is over, and a cancelled
     assert.equal(shown({ ticket, cancelled: true }).action.does, "again", state);
     assert.equal(shown({ ticket, cancelled: true, isCalledOff: true }).action, null, state);
   }
-  for (const state of [null, "lobby", "waiting", "away", "admitted", "left"]) {
+  for (const state of [null, "lobby", "waiting", "away", "admitted", "inside", "left"]) {
     assert.equal(shown({ ticket: state && { state }, isCalledOff: true }).headline, "This event is cancelled", String(state));
   }
 });

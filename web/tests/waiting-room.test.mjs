@@ -216,28 +216,6 @@ test("who was away is told that the place was kept", async () => {
   await done(ahead, context);
 });
 
-test("the openings that are on or to come are listed, the next one first, and nothing is asked of the others", async () => {
-  const later = await service.schedule({ opensInS: 1_200 });
-  const sooner = await service.schedule({ opensInS: 600 });
-  const closed = await service.schedule({ opensInS: 600 });
-  await service.operate("POST", `${closed}/close`);
-  for (const [name, kind] of Object.entries({ phone: PHONE, desktop: DESKTOP })) {
-    const context = await visitor(browser, kind);
-    const page = await context.newPage();
-    const lists = [];
-    page.on("response", (answer) => new URL(answer.url()).pathname === "/v1/openings" && lists.push(answer.json()));
-    await page.goto(`${service.base}/`);
-    await page.waitForSelector("#list a");
-    const links = await page.locator("#list a").evaluateAll((links) => links.map((link) => link.pathname.split("/").at(-1)));
-    assert.ok(links.includes(sooner) && links.indexOf(sooner) < links.indexOf(later), links.join(", "));
-    const told = (await Promise.all(lists)).flatMap(({ openings }) => openings);
-    assert.ok(!told.some(({ opening }) => opening === closed), "a closed one was sent");
-    assert.ok(told.every(({ showings }) => showings.length === 0), "showings were sent");
-    await looksWell(page, `list-${name}`);
-    await done(context);
-  }
-});
-
 test("everything can be done with the keyboard", async () => {
   const opening = await service.schedule({ opensInS: 600, policy: { capacity: 1 } });
   const context = await visitor(browser, DESKTOP);

@@ -25,7 +25,7 @@ const BEFORE = ["scheduled"];
 const TAKES_JOINS = ["scheduled", "drawing", "open", "paused"];
 
 /** The name of the scene, for tests and styles. */
-export function sceneName({ status, ticket, missing, refused, isDrawn, booked, cancelled, awaitsPayment, isLoading, isCalledOff }) {
+export function sceneName({ status, ticket, missing, refused, isDrawn, booked, cancelled, awaitsPayment, isLoading, isCalledOff, hasHolds, onward }) {
   if (missing) return "missing";
   if (!status) return "loading";
   if (ticket) {
@@ -36,8 +36,9 @@ export function sceneName({ status, ticket, missing, refused, isDrawn, booked, c
       if (booked || cancelled || ticket.state === "done") return "done";
       return isLoading ? "loading" : isCalledOff ? "called-off" : ticket.state;
     }
-    if (ticket.state === "inside") return "inside";
     if (isCalledOff) return "called-off";
+    // After closing, holds can still be booked, but no new ones taken.
+    if (ticket.state === "inside") return status.state !== "closed" || hasHolds || onward ? "inside" : booked ? "done" : "closed";
     if (status.state === "closed") return "closed";
     if (ticket.state === "admitted") return "turn";
     if (ticket.state === "away") return "away";
@@ -88,7 +89,7 @@ export function scene(model, words, language, now) {
   const yours = () => [words.yourNumber, said(ticket.number)];
   switch (name) {
     case "loading":
-      return { ...shown, headline: words.loading };
+      return { ...shown, headline: model.savedTicket ? called(language, model.savedTicket) : words.loading };
     case "paying":
       // The seat window has the texts.
       return shown;

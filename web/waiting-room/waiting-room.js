@@ -109,7 +109,7 @@ function renderTrouble({ light }) {
   // A device without a network knows it before any request fails.
   const isAway = !navigator.onLine || problem?.status === 0;
   document.body.dataset.screen = isAway ? "still" : light;
-  if (isAway) say("trouble", words.offline);
+  if (isAway) say("trouble", !model.status && seatWindow.savedTicket ? words.noConnection : words.offline);
   else if (problem?.passing) say("trouble", problem.kind === "too-many-joins" ? words.manyJoins : words.busy);
   else say("trouble", model.status?.seats_stale && !model.onward ? words.seatsStale : null);
 }
@@ -265,8 +265,8 @@ function render() {
   const { status } = model;
   // Who only looks at a ticket that was sent here has no place.
   const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, hasRisen: place.hasRisen, hasClaim: session.hasClaim };
-  const { allCancelled: cancelled, awaitsPayment, isLoading } = seatWindow;
-  const kept = { cancelled, awaitsPayment, isLoading, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
+  const { allCancelled: cancelled, awaitsPayment, isLoading, hasHolds, savedTicket } = seatWindow;
+  const kept = { cancelled, awaitsPayment, isLoading, hasHolds, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
   const showings = {
     isCalledOff: auditorium.isAllCancelled,
     hasCancelledShowing: auditorium.showings.some((showing) => showing.cancelled),
@@ -277,11 +277,12 @@ function render() {
   if (document.body.dataset.scene !== shown.name) changedAt = Date.now();
   document.body.dataset.scene = shown.name;
   if (status && !model.onward) seatWindow.render(shown.name, status, tag, said.seats);
+  seatWindow.renderSaved(tag, said.seats);
   const { name: view, ...more } = seatWindow.view;
   Object.assign(shown, more);
   document.body.dataset.view = view;
   const inLights = hallView.render({ shown, view, own: seatWindow.own, tag, words: said.seats });
-  const title = status ? called(tag, status) : opening;
+  const title = called(tag, status ?? savedTicket ?? { title: opening });
   say("title", title);
   renderPoster(status?.poster);
   say("message", status?.message);

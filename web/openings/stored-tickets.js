@@ -1,0 +1,37 @@
+// @ts-check
+// The tickets that the pages of all openings have saved on this device.
+
+/** @typedef {import("../seats/saved-tickets.js").SavedTicket} SavedTicket */
+
+/** A ticket stays listed for this long after its showing. */
+const LISTED_MS = 86_400_000;
+
+/** @param {string} key @returns {SavedTicket[]} */
+function read(key) {
+  try {
+    return JSON.parse(localStorage.getItem(key) ?? "[]");
+  } catch {
+    return [];
+  }
+}
+
+function keys() {
+  try {
+    return Object.keys(localStorage).filter((key) => /^usher:.+:tickets$/.test(key));
+  } catch {
+    // The browser blocks site data.
+    return [];
+  }
+}
+
+/**
+ * The next showing first. A booking that is also here by its link is listed once, as last seen.
+ * @param {number} now
+ */
+export function storedTickets(now) {
+  const all = keys().flatMap(read).sort((a, b) => a.savedAt - b.savedAt);
+  const startOf = (/** @type {SavedTicket} */ { showing }) => Date.parse(showing?.starts_at ?? "");
+  return [...new Map(all.map((ticket) => [`${ticket.opening} ${ticket.reference}`, ticket])).values()]
+    .filter(({ showing }) => showing && Date.parse(showing.ends_at ?? showing.starts_at) + LISTED_MS > now)
+    .sort((a, b) => startOf(a) - startOf(b));
+}
