@@ -833,10 +833,16 @@ export interface paths {
          * @description The pass proves to a booking site that the visitor is inside. It is valid for at most a minute, and never beyond
          *     the visit. Repeat the request while inside to get a new pass. Sites verify it with the keys at
          *     `/.well-known/jwks.json`.
+         *
+         *     A site can renew the pass of a visitor who is inside, with the current pass or its merchant key. Only the visitor
+         *     can start the visit.
          */
         put: operations["enter"];
         post?: never;
-        /** Leave the seat window and release active holds. */
+        /**
+         * Leave the seat window and release active holds.
+         * @description A site can end the visit with the visitor's pass or its merchant key, which frees the slot at once.
+         */
         delete: operations["leave_window"];
         options?: never;
         head?: never;
@@ -10277,7 +10283,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `not-your-turn` with state, number, position and serving number. Problem `forbidden`: these credentials lack permission */
+            /** @description Problem `not-your-turn` with state, number, position and serving number; `not-inside` for a merchant. Problem `forbidden`: these credentials lack permission */
             403: {
                 headers: {
                     [name: string]: unknown;

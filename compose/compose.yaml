@@ -40,6 +40,8 @@ x-usher: &usher
     USHER_PASS__KEYS: '[{id = "compose", secret = "YS1rZXktb2YtcGFzc2VzLWZvci10cnlpbmctaXQtb3U"}]'
     # Signs QR codes and receipts.
     USHER_RECEIPT__KEYS: '[{id = "compose-receipts", secret = "cmVjZWlwdC1rZXktZm9yLXRyeWluZy11c2hlci1vdXQ"}]'
+    # To protect a site, add USHER_GATE__SITES (docs/gate.md).
+    USHER_GATE__ROOM_URL: http://127.0.0.1:8080
     # To send webhooks, add USHER_WEBHOOKS__RECEIVERS with an https URL (docs/webhooks.md).
 
 services:

@@ -142,6 +142,7 @@ fn filled(name: &'static str, settings: &Pages) -> File {
     for (name, value) in [
         ("payment-url", settings.payment_url.as_str()),
         ("continue-url", &settings.continue_url),
+        ("gate-sites", &settings.gate_sites),
         ("organiser", &settings.organiser),
         ("colour", &settings.colour),
         ("logo", if settings.logo.is_empty() { "" } else { LOGO }),

@@ -89,7 +89,12 @@ pub(crate) fn usher_with(directory: &Path, body: &serde_json::Value) -> (Process
     started(directory, body, &[])
 }
 
-fn started(directory: &Path, body: &serde_json::Value, settings: &[(&str, &str)]) -> (Process, SocketAddr) {
+/// The same with both.
+pub(crate) fn started(
+    directory: &Path,
+    body: &serde_json::Value,
+    settings: &[(&str, &str)],
+) -> (Process, SocketAddr) {
     let address = free_address();
     let mut command = Command::new(env!("CARGO_BIN_EXE_usher"));
     // What is said to the benchmark is no setting.

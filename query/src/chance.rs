@@ -24,7 +24,8 @@ pub(crate) fn enough_for(free: u64, taken: u64, came: u32) -> Option<f64> {
 /// From 0 to 1, in tenths; none while nothing is known.
 #[allow(clippy::cast_precision_loss, reason = "seats of one opening")]
 pub(crate) fn of_a_seat(ahead: u32, free: u64, taken: u64, came: u32, most: u32) -> Option<f64> {
-    if came < FEW {
+    // An opening without seats is only a waiting room.
+    if came < FEW || free + taken == 0 {
         return None;
     }
     let (n, came, most) = (f64::from(ahead), f64::from(came), f64::from(most));
@@ -51,6 +52,7 @@ mod tests {
         assert_eq!(of_a_seat(900, 500, 400, 200, 4), Some(0.0));
         assert_eq!(of_a_seat(250, 500, 400, 200, 4), Some(0.5));
         assert_eq!(of_a_seat(5, 500, 4, 2, 4), None, "two visitors tell nothing");
+        assert_eq!(of_a_seat(5, 0, 0, 20, 4), None, "no seats are sold");
         assert_eq!((of_a_seat(3, 3, 20, 20, 1), of_a_seat(2, 3, 20, 20, 1)), (Some(0.0), Some(1.0)));
     }
 

@@ -76,7 +76,8 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
     }
     let answered_within = Duration::from_millis(config.writer.patience_ms + 2_000);
     let forwarder = Forwarder::new(config.log.partitions, answered_within);
-    let (routes, mut openapi) = usher_command::http::router(state, Some(forwarder));
+    let (routes, mut openapi) = usher_command::http::router(state.clone(), Some(forwarder.clone()));
+    let routes = parts::with_gate(&config, &state, routes, Some(&forwarder), stop.clone());
 
     let gate = Gate::new(true);
     let owning = Owning {

@@ -4,10 +4,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use axum::Router;
 use tokio_util::sync::CancellationToken;
 use tracing::warn;
 use usher_command::draw_keys::DrawKeys;
-use usher_command::http::{CommandState, JoinRateLimits};
+use usher_command::http::{CommandState, Forwarder, JoinRateLimits, gate};
 use usher_command::writer::{Snapshots, WriterConfig};
 use usher_config::Config;
 use usher_http::peer::Proxies;
@@ -99,6 +100,19 @@ pub(crate) fn look_after_beacons(
         .map_err(|error| RoleError::Setting(format!("draw.beacon_url: {error}")))?;
     tokio::spawn(beacons.run(stop));
     Ok(())
+}
+
+/// Adds the gate's routes to the command API, and runs its background work until told to stop.
+pub(crate) fn with_gate(
+    config: &Config,
+    state: &CommandState,
+    api: Router,
+    forwarder: Option<&Forwarder>,
+    stop: CancellationToken,
+) -> Router {
+    let (routes, upkeep) = gate::router(&config.gate.room_url, &config.gate.sites, state, &api, forwarder);
+    tokio::spawn(stop.run_until_cancelled_owned(upkeep));
+    api.merge(routes)
 }
 
 /// How queries are answered.

@@ -124,6 +124,7 @@ pub(crate) async fn run(config: Config, options: Options, shutdown: Shutdown) ->
     let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));
     let staff = Staff { role: "serve", registrar: Arc::clone(&registrar), outbox, join_rates };
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
+    let commands = parts::with_gate(&config, &state, commands, None, stop.clone());
     let query_config = parts::query_config(&config);
     let looking = memory_store::look_after(queues.clone(), bookings.clone(), snapshots, stop.clone());
     let looking = tokio::spawn(looking);

@@ -5,6 +5,7 @@ import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { says, signedIn } from "./console.mjs";
+import { protectSites } from "./gate.mjs";
 import { twoHalls } from "./halls.mjs";
 import { DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 
@@ -37,6 +38,10 @@ test("from the lobby to a booking that staff see, behind a proxy that tells comm
   await says(staff, "#call", "All is well.");
   await done(context);
 });
+
+// In this file because its tests run one at a time: all roles share one topic and consumer group.
+test("the gate protects an unmodified site through two command instances", { skip }, (t) =>
+  protectSites(t, (settings) => Service.startRoles(settings, { hasTwoCommands: true })));
 
 test("without Postgres fans join and get their turn, and seats are marked as stale until it is back", { skip }, async (t) => {
   const [service, browser] = [await Service.startRoles(), await launch()];

@@ -33,8 +33,8 @@ export const freePort = () => new Promise((done) => {
 const surroundings = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("USHER_")));
 
 /** Runs a role of usher until it listens; `migrate` until it ends. */
-async function run(role, settings) {
-  const port = await freePort();
+async function run(role, settings, port) {
+  port ??= await freePort();
   const env = { ...surroundings, USHER_HTTP__LISTEN: `127.0.0.1:${port}`, USHER_AUTH__OPERATOR_KEY: KEY, ...settings };
   const child = spawn(BINARY, [role], { env, stdio: ["ignore", "ignore", "pipe"] });
   let log = "";
@@ -49,8 +49,20 @@ async function run(role, settings) {
   const base = `http://127.0.0.1:${port}`;
   // Who listens still reads its log, and refuses commands until it has.
   while (role !== "migrate" && !(await fetch(`${base}/health/ready`)).ok) await new Promise((done) => setTimeout(done, 20));
-  return { base, child };
+  return { base, child, log: () => log };
 }
+
+/** Waits until two `command` instances own half of the 16 partitions each, after which no owner changes. */
+async function shared(commands) {
+  const owned = ({ log }) => [...log().matchAll(/owns these partitions.*?\[([\d, ]*)\]/g)].at(-1)?.[1].split(",").length;
+  for (const end = Date.now() + PATIENCE_MS; !commands.every((command) => owned(command) === 8);) {
+    assert.ok(Date.now() < end, `the instances own ${commands.map(owned)} partitions`);
+    await new Promise((done) => setTimeout(done, 100));
+  }
+}
+
+/** Settings may be a function of the service's own URL. */
+const settingsAt = (base, settings) => (typeof settings === "function" ? settings(base) : settings);
 
 async function end({ child }) {
   child.removeAllListeners("exit");
@@ -95,6 +107,9 @@ class Frontend {
 /** A running usher: `serve` with a data directory of its own, or the roles. */
 export class Service {
   frontend = new Frontend();
+  base = "";
+  /** @type {string[]} The URLs of the instances that take commands. */
+  commands = [];
   #parts = [];
   #proxy = null;
 
@@ -102,32 +117,41 @@ export class Service {
     const service = new Service();
     service.dir = mkdtempSync(join(tmpdir(), "usher-pages-"));
     const own = { USHER_DATA__DIR: service.dir, USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY, ...service.frontend.settings(service.dir) };
-    service.#parts.push(await run("serve", { ...own, ...settings }));
-    service.base = service.#parts[0].base;
+    const port = await freePort();
+    service.base = `http://127.0.0.1:${port}`;
+    service.commands = [service.base];
+    service.#parts.push(await run("serve", { ...own, ...settingsAt(service.base, settings) }, port));
     return service;
   }
 
   /** The roles over the servers of `compose/stack run`, behind a proxy that
    * tells commands from queries as the one in docs/operations.md does. */
-  static async startRoles() {
+  static async startRoles(more = {}, { hasTwoCommands = false } = {}) {
     const service = new Service();
     const servers = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"].map((name) => [name, process.env[name]]);
     const ring = (secret) => `[{id = "a", secret = "${secret.repeat(42)}A"}]`;
-    const settings = { ...Object.fromEntries(servers), USHER_PASS__KEYS: ring("p"), USHER_DRAW__KEYS: ring("k") };
-    await run("migrate", settings);
-    const [command, query] = service.#parts = await Promise.all(["command", "query", "projector"].map((role) => run(role, settings)));
     const isQuery = ({ method, url }) => ["GET", "HEAD"].includes(method) && !url.startsWith("/.well-known/");
-    service.#proxy = createProxy((asked) => (isQuery(asked) ? query : command).base);
+    service.#proxy = createProxy((asked) => service.#parts[isQuery(asked) ? 0 : 2].base);
     await new Promise((done) => service.#proxy.listen(0, "127.0.0.1", done));
     service.base = `http://127.0.0.1:${service.#proxy.address().port}`;
+    const keys = { USHER_PASS__KEYS: ring("p"), USHER_DRAW__KEYS: ring("k"), USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY };
+    const settings = { ...Object.fromEntries(servers), ...keys, ...settingsAt(service.base, more) };
+    // A failed start must not keep the tests' process alive.
+    service.#proxy.unref();
+    await run("migrate", settings);
+    const roles = ["query", "projector", "command", ...hasTwoCommands ? ["command"] : []];
+    service.dir = mkdtempSync(join(tmpdir(), "usher-pages-"));
+    service.#parts = await Promise.all(roles.map((role, at) => run(role, { ...settings, USHER_DATA__DIR: join(service.dir, `${at}`) })));
+    service.commands = service.#parts.slice(2).map(({ base }) => base);
+    if (hasTwoCommands) await shared(service.#parts.slice(2));
     return service;
   }
 
   async stop() {
     this.#proxy?.close();
     this.#proxy?.closeAllConnections();
-    await Promise.all(this.#parts.map(end));
-    if (this.dir) rmSync(this.dir, { recursive: true });
+    await Promise.all(this.#parts.splice(0).map(end));
+    if (this.dir) rmSync(this.dir, { recursive: true, force: true });
   }
 
   /** The merchant's settlement of a payment. */

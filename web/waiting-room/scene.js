@@ -169,7 +169,7 @@ export function scene(model, words, language, now) {
       if (model.onward) {
         return { ...shown, headline: words.onwardTitle, figure: time, label: words.toChooseElsewhere, text: words.onwardText, action: { does: "onward", text: words.onward } };
       }
-      return { ...shown, headline: words.insideTitle, figure: time, label: words.timeLeft, action: { does: "leaveWindow", text: words.leaveWindow } };
+      return { ...shown, headline: model.hasNoShowings ? words.onwardTitle : words.insideTitle, figure: time, label: words.timeLeft, action: { does: "leaveWindow", text: words.leaveWindow } };
     }
     case "moved":
       return { ...shown, headline: words.movedTitle, text: words.movedText, action: hasClaim ? { does: "again", text: words.movedHere } : null };

@@ -4,6 +4,7 @@
 import { Attention } from "./attention.js";
 import { DrawCheck } from "./draw-check.js";
 import { Feed } from "./feed.js";
+import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
 import { Place } from "./place.js";
 import { ReceiptKeeper } from "./receipt.js";
@@ -30,6 +31,7 @@ const WISHES = ["before", "lobby", "drawing", "drawn", "open", "waiting", "pause
 
 const opening = decodeURIComponent(location.pathname.split("/")[2] ?? "");
 const session = new Session(opening);
+const gate = Gate.of(opening);
 const attention = new Attention();
 const place = new Place(session, { onTicket, onTrouble: trouble });
 const drawCheck = new DrawCheck(session, sayDraw);
@@ -43,7 +45,7 @@ const changes = new Changes(session);
 const hallView = new HallView(auditorium, changes);
 const wishes = new Wishes(session, render);
 const seatWindow = new SeatWindow({ session, auditorium, changes, onTrouble: trouble, onTicket: (asOf) => place.ask(asOf), onChange: render, sure });
-const model = { status: null, missing: false, refused: null, busy: false, isDrawn: false, onward: onward("continue") !== null };
+const model = { status: null, missing: false, refused: null, busy: false, isDrawn: false, onward: gate !== null || onward("continue") !== null };
 const $ = (id) => document.getElementById(id);
 
 let tag = "en";
@@ -185,7 +187,8 @@ async function enter() {
   const { state, leave_by, as_of, pass } = await session.enter(hindered);
   place.told({ state, leave_by, as_of });
   const address = onward("continue", { opening, language: tag });
-  if (address && pass) goOn(address, pass);
+  if (gate && pass) gate.enter(pass);
+  else if (address && pass) goOn(address, pass);
 }
 
 const currentWish = () => (model.onward || auditorium.isOff ? null : wishes.of(auditorium.hall));
@@ -215,6 +218,7 @@ const acts = {
     if (wish && place.ticket.state === "inside") await seatWindow.takeBest(wish);
   },
   onward: () => doing(enter),
+  askGate: () => gate.askAgain(),
   leaveWindow,
 };
 
@@ -246,7 +250,8 @@ async function leaveWindow() {
 
 function sayDraw(key) {
   drawVerdict = key;
-  say("draw-check", key && words?.[key]);
+  // Nearly everyone at a gate arrives long after the draw, and never heard of it.
+  say("draw-check", gate && key === "drawLate" ? null : key && words?.[key]);
   $("draw-check").classList.toggle("failed", key === "drawBroken");
 }
 
@@ -267,16 +272,18 @@ function render() {
   const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, hasRisen: place.hasRisen, hasClaim: session.hasClaim };
   const { allCancelled: cancelled, awaitsPayment, isLoading, hasHolds, savedTicket } = seatWindow;
   const kept = { cancelled, awaitsPayment, isLoading, hasHolds, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
+  const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
   const showings = {
     isCalledOff: auditorium.isAllCancelled,
     hasCancelledShowing: auditorium.showings.some((showing) => showing.cancelled),
     hasOtherShowings: auditorium.showings.length > 1,
+    hasNoShowings,
     isShowingGone: auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0),
   };
   const shown = scene({ ...model, ...known, ...kept, ...showings }, words, tag, session.now());
   if (document.body.dataset.scene !== shown.name) changedAt = Date.now();
   document.body.dataset.scene = shown.name;
-  if (status && !model.onward) seatWindow.render(shown.name, status, tag, said.seats);
+  if (status && !model.onward) seatWindow.render(hasNoShowings ? "" : shown.name, status, tag, said.seats);
   seatWindow.renderSaved(tag, said.seats);
   const { name: view, ...more } = seatWindow.view;
   Object.assign(shown, more);
@@ -309,6 +316,7 @@ function render() {
   if (shown.call) attention.call(words.turnTab, title);
   else attention.calm();
   speak(shown);
+  if (!model.busy) acts[gate?.next(shown.name, status?.state)]?.();
 }
 
 /** A poster that does not load leaves the neutral artwork. */

@@ -223,6 +223,28 @@ impl FromRequestParts<Shared> for Owner {
     }
 }
 
+/// Who keeps or ends the visit of the ticket in the path: its visitor, by secret or pass, or the merchant.
+pub(super) struct VisitKeeper(pub(super) Actor);
+
+impl FromRequestParts<Shared> for VisitKeeper {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &Shared) -> Result<Self, Problem> {
+        let Path(InOpening { opening }) = Path::from_request_parts(parts, state).await?;
+        let Path(OfTicket { ticket }) = Path::from_request_parts(parts, state).await?;
+        match visitor_by_pass(parts, state, &opening)? {
+            Some(own) if own == ticket => Ok(Self(Actor::Visitor(ticket))),
+            Some(_) => Err(Problem::forbidden("this pass belongs to another ticket")),
+            None => match state.keys.caller(&parts.headers)? {
+                caller @ Caller::Merchant(_) => {
+                    Ok(Self(saying_why(parts, caller.merchant(&opening)?).await?))
+                }
+                caller => Ok(Self(caller.visitor_of(&ticket)?)),
+            },
+        }
+    }
+}
+
 /// The [`Owner`], or an [`Operator`].
 pub(super) struct OwnerOrOperator(pub(super) Actor);
 

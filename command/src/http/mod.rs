@@ -8,6 +8,7 @@ mod callers;
 mod check_ins;
 mod door_codes;
 mod forward;
+pub mod gate;
 mod heartbeats;
 mod holds;
 mod joining;

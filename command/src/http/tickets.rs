@@ -6,20 +6,22 @@ use axum::http::HeaderMap;
 use axum::response::Response;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
+use usher_events::event::TicketState;
 use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::body::{Json, Path};
 use usher_http::problem::Problem;
-use usher_opening::Command;
+use usher_opening::{Command, Refusal, Resource};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::{Owner, OwnerOrOperator};
+use super::callers::{Owner, OwnerOrOperator, VisitKeeper};
 use super::heartbeats::{self, Heard};
 use super::joining::{self, SourceAddress};
 use super::openapi::{EntryAnswer, PresenceAnswer, TicketAnswer};
 use super::relay::Relay;
-use super::{Shared, answer, problems, sources};
+use super::{CommandState, Shared, answer, problems, sources};
+use crate::writer::Reply;
 
 /// The route of joining.
 pub(super) const PATH: &str = "/v1/openings/{opening}/tickets/{ticket}";
@@ -191,15 +193,19 @@ async fn presence(
 /// The pass proves to a booking site that the visitor is inside. It is valid for at most a minute, and never beyond
 /// the visit. Repeat the request while inside to get a new pass. Sites verify it with the keys at
 /// `/.well-known/jwks.json`.
+///
+/// A site can renew the pass of a visitor who is inside, with the current pass or its merchant key. Only the visitor
+/// can start the visit.
 #[utoipa::path(
     put, path = "/v1/openings/{opening}/tickets/{ticket}/entry", tag = "queue",
-    security(("visitor" = [])),
+    security(("visitor" = []), ("pass" = []), ("merchant" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     request_body = Nothing,
     responses(
         (status = 201, description = "Entered", body = EntryAnswer),
         (status = 200, description = "Already inside; returns a new pass"),
-        (status = 403, description = "Problem `not-your-turn` with state, number, position and serving number"),
+        (status = 403, description = "Problem `not-your-turn` with state, number, position and serving number; \
+            `not-inside` for a merchant"),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
         (status = 409, description = "Problem `wrong-state`: the opening is closed"),
         (status = 410, description = "Problem `gone`: the visit has ended")
@@ -208,18 +214,41 @@ async fn presence(
 async fn enter(
     State(state): State<Shared>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Owner(actor): Owner,
+    VisitKeeper(actor): VisitKeeper,
     Json(Nothing {}): Json<Nothing>,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
+    // Entering would start the clock of a visitor who may not be there.
+    if matches!(actor, Actor::Merchant(_)) {
+        if let Some(reply) = unless_inside(&state, &opening, ticket).await {
+            return answer::respond(&opening, partition, Ok(reply));
+        }
+        state.writers.sign_of_life(&opening, &ticket);
+    }
     let reply = state.ask(&opening, None, actor, Command::Enter { ticket })?.await;
     answer::admit(&state.passes, &opening, partition, reply)
 }
 
+/// The reply for a ticket that is not known to be inside.
+async fn unless_inside(state: &CommandState, opening: &OpeningId, ticket: Ticket) -> Option<Reply> {
+    match state.writers.ask(opening, Command::AskTicket { ticket }).await {
+        Reply::Done { resource, position, .. } => match *resource {
+            Resource::There { state: TicketState::Inside, .. } => None,
+            Resource::There { state, .. } => {
+                Some(Reply::Refused { refusal: Box::new(Refusal::NotInside { state }), position })
+            }
+            _ => Some(Reply::Unknown),
+        },
+        reply => Some(reply),
+    }
+}
+
 /// Leave the seat window and release active holds.
+///
+/// A site can end the visit with the visitor's pass or its merchant key, which frees the slot at once.
 #[utoipa::path(
     delete, path = "/v1/openings/{opening}/tickets/{ticket}/entry", tag = "queue",
-    security(("visitor" = [])),
+    security(("visitor" = []), ("pass" = []), ("merchant" = [])),
     params(("opening" = String, Path), ("ticket" = String, Path)),
     responses(
         (status = 200, description = "Left the seat window, now or earlier", body = EntryAnswer),
@@ -230,7 +259,7 @@ async fn enter(
 async fn leave_window(
     State(state): State<Shared>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    Owner(actor): Owner,
+    VisitKeeper(actor): VisitKeeper,
 ) -> Result<Response, Problem> {
     answer::as_change(state.decide(opening, None, actor, Command::LeaveWindow { ticket }).await)
 }

@@ -7,6 +7,8 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_opening::presence::{Rules, TicketNow};
 use usher_opening::{Fact, Opening};
 
+use super::load::{self, Load};
+
 /// Something of one opening is so from now on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Change {
@@ -37,6 +39,10 @@ pub enum What {
     Numbers(Arc<[u32]>),
     /// The opening.
     Rules(Rules),
+    /// The opening's counts.
+    Load(Load),
+    /// The opening sells seats.
+    HasSeats,
     /// The opening is closed and at rest: who asks for a ticket is sent to the
     /// writer.
     Rests,
@@ -46,6 +52,8 @@ pub enum What {
 
 /// Adds what `fact` changed to `changes`; `after` is the opening after it.
 pub(crate) fn note(fact: &Fact, after: &Opening, changes: &mut Vec<What>) {
+    // Only the last load of a batch matters.
+    changes.pop_if(|last| matches!(last, What::Load(_)));
     // The crowd's numbers are only pointed at: the writer waits.
     if let Some(numbering) = &fact.numbering {
         changes.push(What::Numbers(numbering.numbers()));
@@ -66,4 +74,8 @@ pub(crate) fn note(fact: &Fact, after: &Opening, changes: &mut Vec<What>) {
     ) {
         changes.push(What::Rules(after.presence_rules()));
     }
+    if matches!(&*fact.event, Event::OpeningScheduled(_) | Event::ShowingAdded(_)) && load::has_seats(after) {
+        changes.push(What::HasSeats);
+    }
+    changes.push(What::Load(Load::of(after)));
 }

@@ -11,15 +11,20 @@
 //! while it stands still nobody falls silent. A new owner begins with a full
 //! grace for everybody who is present by the log.
 //!
+//! For the gate, it also tracks when visitors who are inside were last active,
+//! and how full each opening is.
+//!
 //! [`Command::GoAway`]: usher_opening::Command::GoAway
 //! [`Command::Return`]: usher_opening::Command::Return
 
 mod change;
+mod load;
 mod pace;
 mod shard;
 mod table;
 #[cfg(test)]
 mod tests;
+mod visits;
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
@@ -27,6 +32,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
+use usher_events::states::OpeningState;
 use usher_log::Partition as PartitionId;
 use usher_log::record::Offset;
 use usher_opening::{MAX_MEMBERS, Refusal};
@@ -35,7 +41,9 @@ use crate::writer::PartitionState;
 
 pub(crate) use change::note;
 pub use change::{Change, What};
+pub use load::Load;
 use table::PresenceTable;
+pub(crate) use visits::{Overdue, Timeouts};
 
 /// Whoever was heard of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,6 +52,14 @@ pub struct Here {
     pub state: TicketState,
     /// In how many seconds they are to be heard of again.
     pub next_in_s: u32,
+}
+
+/// An owned opening, as the gate sees it.
+#[derive(Debug, Clone)]
+pub(crate) struct Summary {
+    pub(crate) opening: OpeningId,
+    pub(crate) load: Load,
+    pub(crate) has_seats: bool,
 }
 
 /// Who is there, of all openings that this instance owns.
@@ -139,6 +155,10 @@ impl Presence {
             let mut shards = table.lock_all();
             queue.all_now().for_each(|now| table.know(&mut shards, &now, tick));
             drop(shards);
+            table.apply(&[What::Load(Load::of(&chained.opening))], tick);
+            if load::has_seats(&chained.opening) {
+                table.apply(&[What::HasSeats], tick);
+            }
             (opening.clone(), Some(Arc::new(table)))
         });
         let evicted = state.evicted().map(|opening| (opening.clone(), None));
@@ -200,6 +220,53 @@ impl Presence {
             // Who is unknown or gone is the command's to say.
             drop(table.heard(ticket, self.now(), false));
         }
+    }
+
+    // --- what the gate asks ---------------------------------------------------
+
+    /// Records a request to a protected site, and returns whether the visitor is inside. None if the
+    /// partition is not owned here.
+    pub(crate) fn touch(
+        &self,
+        partition: PartitionId,
+        opening: &OpeningId,
+        ticket: &Ticket,
+        is_done: bool,
+    ) -> Option<bool> {
+        Some(match self.slot(partition)?.find(opening)? {
+            Found::Table(table) => table.visits.touch(ticket, self.now(), is_done),
+            Found::Evicted | Found::Nothing => false,
+        })
+    }
+
+    /// At most `limit` visits that have exceeded one of the `timeouts`.
+    pub(crate) fn overdue(
+        &self,
+        partition: PartitionId,
+        opening: &OpeningId,
+        timeouts: Timeouts,
+        limit: usize,
+    ) -> Vec<(Ticket, Overdue)> {
+        match self.slot(partition).and_then(|slot| slot.find(opening)) {
+            Some(Found::Table(table)) => table.visits.overdue(self.now(), timeouts, limit),
+            _ => Vec::new(),
+        }
+    }
+
+    /// The `wanted` openings of a partition; empty if it is not owned here.
+    pub(crate) fn summaries(
+        &self,
+        partition: PartitionId,
+        wanted: impl Fn(&OpeningId) -> bool,
+    ) -> Vec<Summary> {
+        let Some(slot) = self.slot(partition) else { return Vec::new() };
+        let tables = slot.tables.read().unwrap_or_else(PoisonError::into_inner);
+        let evicted = (Load { state: OpeningState::Closed, ..Load::default() }, false);
+        let summary = |(opening, table): (&OpeningId, &Option<Arc<PresenceTable>>)| {
+            let (load, has_seats) = table.as_deref().map_or(evicted, PresenceTable::load);
+            Summary { opening: opening.clone(), load, has_seats }
+        };
+        tables.iter().flatten().filter(|(opening, _)| wanted(opening)).map(summary).collect()
     }
 
     // --- what the writer is told ------------------------------------------------

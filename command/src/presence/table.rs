@@ -10,7 +10,8 @@ use usher_opening::Refusal;
 use usher_opening::presence::{Rules, TicketNow, slowest_s};
 
 use super::shard::{Known, Shard};
-use super::{Here, What, pace};
+use super::visits::Visits;
+use super::{Here, Load, What, pace};
 
 /// So many heartbeats of one opening may be taken at a time.
 const SHARDS: usize = 16;
@@ -29,6 +30,9 @@ pub(super) struct PresenceTable {
     away_after_s: AtomicU32,
     serving_number: AtomicU32,
     over: AtomicBool,
+    pub(super) visits: Visits,
+    load: Mutex<Load>,
+    has_seats: AtomicBool,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -45,6 +49,9 @@ impl PresenceTable {
             away_after_s: AtomicU32::new(0),
             serving_number: AtomicU32::new(0),
             over: AtomicBool::new(false),
+            visits: Visits::default(),
+            load: Mutex::default(),
+            has_seats: AtomicBool::new(false),
         };
         table.follow(rules);
         table
@@ -84,6 +91,8 @@ impl PresenceTable {
                 What::Ticket(now) => self.know(&mut shards, now, tick),
                 What::Numbers(numbers) => shards.iter_mut().for_each(|shard| shard.number(numbers)),
                 What::Rules(rules) => self.follow(*rules),
+                What::Load(load) => *lock(&self.load) = *load,
+                What::HasSeats => self.has_seats.store(true, Ordering::Relaxed),
                 // Then the whole room goes.
                 What::Rests | What::Archived => {}
             }
@@ -97,6 +106,7 @@ impl PresenceTable {
         let grace = tick + 1 + self.away_after_s.load(Ordering::Relaxed);
         let (fingerprint, shard) = self.place(&now.ticket);
         let is_back = shards[shard].know(fingerprint, known, grace);
+        self.visits.follow(&now.ticket, now.state, tick);
         // Only ever written under the locks.
         if now.index >= self.tickets.load(Ordering::Relaxed) {
             self.tickets.store(now.index + 1, Ordering::Relaxed);
@@ -104,6 +114,11 @@ impl PresenceTable {
         if is_back && !self.over.load(Ordering::Relaxed) {
             lock(&self.back).push(now.index);
         }
+    }
+
+    /// The opening's load, and whether it sells seats.
+    pub(super) fn load(&self) -> (Load, bool) {
+        (*lock(&self.load), self.has_seats.load(Ordering::Relaxed))
     }
 
     fn ahead(&self, number: u32) -> u32 {
@@ -138,6 +153,11 @@ impl PresenceTable {
                 AGAIN_S
             }
             state if state.is_final() => return Err(Refusal::Gone { state }),
+            // A waiting room page that was left open does not keep a visit from going idle.
+            TicketState::Inside if !told => {
+                self.visits.touch(ticket, tick, false);
+                slowest_s(away_after_s)
+            }
             // Nobody is admitted or inside for their heartbeats.
             _ => slowest_s(away_after_s),
         };

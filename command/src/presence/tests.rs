@@ -5,7 +5,7 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_opening::presence::{Rules, TicketNow};
 use usher_opening::{MAX_MEMBERS, Refusal};
 
-use super::{Change, Here, Notice, Presence, What};
+use super::{Change, Here, Notice, Overdue, Presence, Timeouts, What};
 use crate::writer::PartitionState;
 
 const ANN: u32 = 1;
@@ -356,4 +356,32 @@ fn of_an_opening_at_rest_the_writer_is_to_be_asked_also_when_something_happens_t
     assert_eq!(line.silent_within(2_000), NOBODY);
     line.happened(What::Archived);
     assert_eq!(ann(), Err(Refusal::UnknownOpening));
+}
+
+#[test]
+fn a_visit_is_overdue_after_the_idle_timeout_or_the_grace_after_a_done_path() {
+    let line = Line::ann_and_ben();
+    let touch = |visitor, is_done| line.0.touch(0, &concert(), &ticket(visitor), is_done);
+    let after = |seconds: u32| {
+        (0..seconds).for_each(|_| line.0.second_passed());
+        line.0.overdue(0, &concert(), Timeouts { idle_s: 60, done_s: 10 }, 10)
+    };
+    assert_eq!(touch(ANN, false), Some(false));
+    line.is(ANN, 1, TicketState::Inside);
+    assert_eq!((after(60), touch(ANN, false)), (vec![], Some(true)));
+    assert_eq!(after(60), []);
+    line.command(ANN);
+    assert_eq!(after(60), []);
+    line.told(ANN);
+    assert_eq!(after(1), [(ticket(ANN), Overdue::Idle)], "a heartbeat is not activity");
+    line.is(ANN, 1, TicketState::Left);
+    assert_eq!(touch(ANN, false), Some(false));
+
+    line.is(BEN, 2, TicketState::Inside);
+    touch(BEN, true);
+    assert_eq!(after(10), []);
+    touch(BEN, true);
+    assert_eq!(after(1), [(ticket(BEN), Overdue::Done)], "later requests do not extend the grace");
+    line.0.end(0);
+    assert_eq!(touch(BEN, false), None);
 }

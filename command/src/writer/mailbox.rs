@@ -298,6 +298,11 @@ impl Writers {
         self.shared.presence.sign_of_life(self.partition_of(opening), opening, ticket);
     }
 
+    /// What is known of the owned openings without asking a writer.
+    pub(crate) fn presence(&self) -> &Presence {
+        &self.shared.presence
+    }
+
     fn mailbox(&self, partition: PartitionId) -> Option<&Mailbox> {
         self.shared.mailboxes.get(partition as usize)
     }

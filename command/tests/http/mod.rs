@@ -11,6 +11,7 @@ mod broken_plans;
 pub(crate) mod calls;
 mod claims;
 mod forwarding;
+mod gate;
 mod holds;
 pub(crate) mod instance;
 mod openapi;

@@ -8,9 +8,9 @@ use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
 use usher_http::pass::Visit;
 
-use crate::http::calls::{Call, Visitor, delete, id, put};
+use crate::http::calls::{Call, MERCHANT, Visitor, delete, id, put, visitor};
 use crate::http::instance::{Instance, passes};
-use crate::http::scenes::{CONCERT, confirm, enter, extend, hold, leave_window, release};
+use crate::http::scenes::{CONCERT, confirm, enter, extend, hold, join, leave_window, release};
 
 fn by_pass(call: Call, pass: &str) -> Call {
     call.by(pass)
@@ -73,6 +73,24 @@ async fn a_pass_holds_extends_and_releases_seats_of_its_visitor() {
 }
 
 #[tokio::test]
+async fn a_site_renews_and_ends_a_visit_with_its_pass_or_the_merchant_key_but_cannot_start_one() {
+    let instance = Instance::new().await;
+    let [a, b] = instance.inside(['a', 'b']).await;
+    let pass = pass_of(&instance, &a).await;
+    for call in [enter(&b), leave_window(&b)] {
+        instance.refused(call.by(&pass)).await.problem(403, "forbidden");
+    }
+    for (visitor, credential) in [(&a, pass.as_str()), (&b, MERCHANT)] {
+        let renewed = instance.send(&enter(visitor).by(credential)).await.expect(200);
+        assert!(renewed["pass"].as_str().is_some_and(|renewed| renewed != pass), "{renewed}");
+        assert_eq!(instance.send(&leave_window(visitor).by(credential)).await.expect(200)["state"], "left");
+        instance.send(&enter(visitor).by(credential)).await.problem(410, "gone");
+    }
+    instance.send(&join(&visitor('c'))).await.expect(201);
+    instance.send(&enter(&visitor('c')).by(MERCHANT)).await.problem(403, "not-inside");
+}
+
+#[tokio::test]
 async fn a_pass_is_good_for_nothing_else() {
     let instance = Instance::new().await;
     let mut body = crate::http::scenes::opening(-1);
@@ -83,8 +101,6 @@ async fn a_pass_is_good_for_nothing_else() {
     instance.send(&hold(1, &a, &["G7"])).await.expect(201);
     let ticket = format!("{CONCERT}/tickets/{}", a.ticket);
     for call in [
-        enter(&a),
-        leave_window(&a),
         delete(ticket),
         confirm(2, 1, "p-1"),
         delete(format!("{CONCERT}/bookings/{}", id(2))),

@@ -5,6 +5,7 @@
 mod environment;
 mod faults;
 mod file;
+mod gate;
 mod pages;
 pub mod secrets;
 mod servers;
@@ -21,6 +22,7 @@ use garde::Validate;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 
+pub use self::gate::Gate;
 pub use self::pages::Pages;
 use self::secrets::{Contents, Fault, Fetch, Fetched, Keeper, Rotation, SecretSource};
 pub use self::servers::{Kafka, Mechanism, Postgres, Redis, Security};
@@ -75,6 +77,8 @@ pub struct Config {
     pub trace: Trace,
     #[garde(dive)]
     pub pages: Pages,
+    #[garde(dive)]
+    pub gate: Gate,
     #[garde(dive)]
     pub auth: Auth,
     #[garde(dive)]
@@ -352,8 +356,9 @@ impl Config {
     pub fn filled(layers: &Figment, contents: &Contents) -> Result<Self, ConfigError> {
         let form = |error| ConfigError::Form(Box::new(error));
         let fetched = Fetched::new(&layers.find_value("").map_err(form)?, &defaults(), contents)?;
-        let config: Self = layers.clone().merge(fetched).extract().map_err(form)?;
+        let mut config: Self = layers.clone().merge(fetched).extract().map_err(form)?;
         config.validate()?;
+        config.pages.gate_sites = config.gate.for_pages();
         Ok(config)
     }
 

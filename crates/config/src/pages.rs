@@ -26,6 +26,10 @@ pub struct Pages {
     /// The folder of the npm package `qr`.
     #[garde(custom(|folder: &str, (): &()| scripts_in(folder).map(drop).map_err(garde::Error::new)))]
     pub qr_reader: String,
+    /// Not a setting: derived from `gate.sites`.
+    #[garde(skip)]
+    #[serde(skip)]
+    pub gate_sites: String,
 }
 
 /// The pictures that browsers show, by how their files' names end.

@@ -61,6 +61,7 @@ struct Ring {
 struct Key {
     public: PublicKey,
     signing: EncodingKey,
+    seed: [u8; 32],
 }
 
 impl Ring {
@@ -122,6 +123,13 @@ impl KeyRing {
         self.ring().keys.iter().map(|key| key.public.clone()).collect()
     }
 
+    /// A symmetric key for `purpose` from each secret, in the ring's order. It reveals nothing about the
+    /// secret, or about the keys for other purposes.
+    pub fn derive(&self, purpose: &str) -> Vec<[u8; 32]> {
+        let derive = |key: &Key| Sha256::new().chain_update(purpose).chain_update(key.seed).finalize().into();
+        self.ring().keys.iter().map(derive).collect()
+    }
+
     /// Whether it can neither sign nor verify.
     pub fn is_empty(&self) -> bool {
         self.ring().public().next().is_none()
@@ -164,7 +172,7 @@ impl Key {
         };
         let signing = EncodingKey::from_ed_der(&[&PKCS8_BEFORE_SEED[..], &seed].concat());
         let Some(x) = public_x(&signing) else { return Err(KeyRingError::BadSecret(id)) };
-        Ok(Self { public: PublicKey { id, x }, signing })
+        Ok(Self { public: PublicKey { id, x }, signing, seed })
     }
 }
 

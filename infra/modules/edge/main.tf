@@ -111,6 +111,20 @@ resource "aws_cloudfront_distribution" "this" {
     compress                   = false
   }
 
+  # The gate's responses depend on a visitor's cookie. There is no viewer function here, because a site's proxy names
+  # the visitor in X-Forwarded-For, which usher believes only from `limits.trusted_proxies`.
+  ordered_cache_behavior {
+    path_pattern               = "/gate/*"
+    target_origin_id           = "usher"
+    viewer_protocol_policy     = "https-only"
+    allowed_methods            = ["GET", "HEAD", "OPTIONS", "PUT", "POST", "PATCH", "DELETE"]
+    cached_methods             = ["GET", "HEAD"]
+    cache_policy_id            = data.aws_cloudfront_cache_policy.none.id
+    origin_request_policy_id   = data.aws_cloudfront_origin_request_policy.all.id
+    response_headers_policy_id = aws_cloudfront_response_headers_policy.https.id
+    compress                   = false
+  }
+
   default_cache_behavior {
     target_origin_id           = "usher"
     viewer_protocol_policy     = "redirect-to-https"

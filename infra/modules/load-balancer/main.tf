@@ -98,6 +98,22 @@ resource "aws_lb_listener_rule" "keys_of_passes" {
   }
 }
 
+resource "aws_lb_listener_rule" "gate" {
+  listener_arn = aws_lb_listener.https.arn
+  priority     = 22
+
+  condition {
+    path_pattern {
+      values = ["/gate/*"]
+    }
+  }
+
+  action {
+    type             = "forward"
+    target_group_arn = aws_lb_target_group.role["command"].arn
+  }
+}
+
 resource "aws_lb_listener_rule" "updates" {
   listener_arn = aws_lb_listener.https.arn
   priority     = 25

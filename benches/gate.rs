@@ -1,0 +1,108 @@
+//! Gate checks with a valid cookie, against a bare handler.
+//!
+//! `cargo bench --bench gate`. Ours is the binary's `serve` as it ships. The bare
+//! one answers the same requests with 204. Both, and the load, are processes of
+//! their own. Seconds of each measurement: `USHER_BENCH_SECONDS`.
+
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
+
+mod shared;
+
+use std::net::SocketAddr;
+use std::time::{Duration, Instant};
+
+use axum::http::{StatusCode, header};
+use serde_json::json;
+use shared::servers::{self, block_on, my_part, run_with, serve_bare, serving};
+use shared::{Limit, Pairs, ROUNDS, from_environment, median};
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::TcpStream;
+
+const CHECK: &str = "/gate/shop/auth-request";
+const SITES: &str = concat!(
+    r#"[{name = "shop", url = "https://shop.example", opening = "premiere-2026", "#,
+    r#"on_failure = "closed", done_paths = ["/thanks"], idle_timeout_s = 86400}]"#
+);
+/// One visitor for each connection.
+const VISITORS: u8 = 64;
+const COOKIES: &str = "USHER_BENCH_COOKIES";
+const TURN: Duration = Duration::from_secs(1);
+
+/// Lets the visitors in, and returns their cookies, separated by spaces.
+async fn sessions(address: SocketAddr) -> String {
+    let client = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
+    let cookie_from = async |route: &str, cookie: &str| -> String {
+        let request =
+            client.get(format!("http://{address}/gate/shop/{route}")).header(header::COOKIE, cookie);
+        let answer = request.send().await.unwrap();
+        answer.headers()[header::SET_COOKIE].to_str().unwrap().split(';').next().unwrap().to_owned()
+    };
+    let mut cookies = Vec::new();
+    for _ in 0..VISITORS {
+        let probe = cookie_from("queue", "").await;
+        cookies.push(cookie_from("start", &probe).await);
+    }
+    cookies.join(" ")
+}
+
+/// How many checks one visitor's requests pass in a turn.
+async fn checks(mut stream: TcpStream, cookie: String, until: Instant) -> u32 {
+    stream.set_nodelay(true).unwrap();
+    let request = format!(
+        "GET {CHECK} HTTP/1.1\r\nhost: usher\r\naccept: text/html\r\nx-forwarded-method: GET\r\n\
+         x-forwarded-uri: /films/7?seat=G7\r\nx-forwarded-for: 192.0.2.7\r\ncookie: theme=dark; {cookie}\r\n\r\n"
+    );
+    let (mut answer, mut count) = ([0; 1_024], 0);
+    while Instant::now() < until {
+        stream.write_all(request.as_bytes()).await.unwrap();
+        // Answers are small and come whole.
+        let length = stream.read(&mut answer).await.unwrap();
+        assert!(answer.starts_with(b"HTTP/1.1 204"), "{}", String::from_utf8_lossy(&answer[..length]));
+        count += 1;
+    }
+    count
+}
+
+/// The part `load`: prints the checks per second.
+async fn load(address: SocketAddr) {
+    let mut visitors = Vec::new();
+    for cookie in std::env::var(COOKIES).unwrap().split(' ') {
+        visitors.push((TcpStream::connect(address).await.unwrap(), cookie.to_owned()));
+    }
+    let until = Instant::now() + TURN;
+    let start = |(stream, cookie)| tokio::spawn(checks(stream, cookie, until));
+    let mut count = 0;
+    for visitor in visitors.into_iter().map(start).collect::<Vec<_>>() {
+        count += visitor.await.unwrap();
+    }
+    println!("{}", f64::from(count) / TURN.as_secs_f64());
+}
+
+fn main() {
+    if let Some((part, address)) = my_part() {
+        if part == "load" {
+            return block_on(load(address));
+        }
+        let routes =
+            axum::Router::new().route(CHECK, axum::routing::get(|| async { StatusCode::NO_CONTENT }));
+        return tokio::runtime::Runtime::new().unwrap().block_on(serve_bare(address, routes));
+    }
+    let mut pairs = Pairs::new("gate checks against a bare handler, 64 connections", "per second");
+    for _ in 0..ROUNDS {
+        let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+        let opening = json!({
+            "title": "The premiere", "opens_at": "2020-01-01T10:00:00Z", "closes_at": "2099-01-01T10:00:00Z",
+            "policy": {"capacity": VISITORS, "stay_for_s": 86_400}
+        });
+        let settings = [("USHER_GATE__ROOM_URL", "https://queue.example"), ("USHER_GATE__SITES", SITES)];
+        let (ours, theirs) = (servers::started(directory.path(), &opening, &settings), serving("bare", &[]));
+        servers::wait_until_open(ours.1);
+        let cookies = [(COOKIES, block_on(sessions(ours.1)))];
+        let turn = |address| run_with("load", address, &cookies)[0];
+        // In turns, because the machine may change its pace from one second to the next.
+        let seconds = 0..from_environment("USHER_BENCH_SECONDS", 10);
+        let turns: Vec<_> = seconds.map(|_| (turn(ours.1), turn(theirs.1))).collect();
+        pairs.add(median(turns.iter().map(|turn| turn.0)), median(turns.iter().map(|turn| turn.1)));
+    }
+    pairs.tell(Limit::AtLeast(0.8));
+}

@@ -1,0 +1,68 @@
+//! The routes that a reverse proxy asks about every request to the site.
+
+use axum::extract::Request;
+use axum::http::{HeaderMap, HeaderName, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use usher_http::problem::Problem;
+
+use super::config::OnFailure;
+use super::entrance;
+use super::pages::{self, Notice};
+use super::site::Site;
+
+const FORWARDED_METHOD: HeaderName = HeaderName::from_static("x-forwarded-method");
+const FORWARDED_URI: HeaderName = HeaderName::from_static("x-forwarded-uri");
+const FETCH_MODE: HeaderName = HeaderName::from_static("sec-fetch-mode");
+/// Browsers send it with prefetches.
+const PURPOSE: HeaderName = HeaderName::from_static("sec-purpose");
+const REQUESTED_WITH: HeaderName = HeaderName::from_static("x-requested-with");
+
+pub(super) fn text(headers: &HeaderMap, name: HeaderName) -> Option<&str> {
+    headers.get(name)?.to_str().ok()
+}
+
+fn is_allowed(site: &Site, headers: &HeaderMap) -> bool {
+    let is_done = text(headers, FORWARDED_URI).is_some_and(|target| site.config.is_done(target))
+        && !headers.contains_key(PURPOSE);
+    site.is_inside(headers, is_done)
+        || site.config.on_failure == OnFailure::Open && site.known_status().is_none()
+}
+
+/// For nginx's `auth_request`, which accepts no redirect: 204 or 401.
+pub(super) fn auth_request(site: &Site, request: &Request) -> Response {
+    let is_allowed = is_allowed(site, request.headers());
+    pages::empty(if is_allowed { StatusCode::NO_CONTENT } else { StatusCode::UNAUTHORIZED })
+}
+
+/// For Caddy's `forward_auth`: 204, or the response that the visitor is to get.
+pub(super) fn forward_auth(site: &Site, request: &Request) -> Response {
+    if is_allowed(site, request.headers()) {
+        pages::empty(StatusCode::NO_CONTENT)
+    } else {
+        denied(site, request)
+    }
+}
+
+/// The response to a request without a session.
+pub(super) fn denied(site: &Site, request: &Request) -> Response {
+    let target = text(request.headers(), FORWARDED_URI).unwrap_or_default();
+    let answer = match (site.known_status(), is_navigation(request)) {
+        (Some(_), true) => entrance::probe(site, target),
+        (None, true) => Ok(pages::notice(site, Notice::Unavailable, target)),
+        (Some(status), false) => Err(Problem::new(StatusCode::UNAUTHORIZED, "queue-first", "Waiting room")
+            .detail("this site admits visitors through a waiting room; open `waiting_room` in a browser")
+            .with("waiting_room", pages::room_url(site, &status, ""))),
+        (None, false) => Err(Problem::unavailable("queue-unavailable", "the waiting room is unavailable")),
+    };
+    answer.into_response()
+}
+
+/// Whether a browser is loading a page, so that it can follow a redirect without losing anything.
+fn is_navigation(request: &Request) -> bool {
+    let headers = request.headers();
+    text(headers, FORWARDED_METHOD).unwrap_or(request.method().as_str()) == "GET"
+        && text(headers, header::ACCEPT).is_some_and(|accepted| accepted.contains("text/html"))
+        && !matches!(text(headers, FETCH_MODE), Some("cors" | "no-cors"))
+        && text(headers, REQUESTED_WITH) != Some("XMLHttpRequest")
+        && !headers.contains_key(PURPOSE)
+}

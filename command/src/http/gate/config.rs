@@ -1,0 +1,195 @@
+//! The settings of a protected site. `usher.default.toml` documents them.
+
+use axum::http::Uri;
+use percent_encoding::percent_decode_str;
+use serde::Deserialize;
+use usher_events::ids::OpeningId;
+
+/// Leaves room in an opening id for the suffix of a successor.
+const MAX_OPENING_CHARS: usize = 52;
+/// A busy room rolls over at twice the threshold, which must stay below the lifetime limit.
+const MAX_ROLLOVER_AFTER: u32 = 1_500_000;
+/// Where the site's proxy mounts the gate's own pages.
+pub(super) const MOUNT: &str = "/.usher";
+
+/// What happens to visitors without a session while the queue is unavailable.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum OnFailure {
+    /// They reach the site.
+    Open,
+    /// They get 503.
+    Closed,
+}
+
+/// A site behind the gate.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SiteConfig {
+    /// Names the site in the gate's routes and cookies.
+    pub name: String,
+    /// The site's origin, to which visitors return.
+    pub url: String,
+    /// The opening in which visitors queue.
+    pub opening: OpeningId,
+    /// Has no default, because neither choice is safe for every site.
+    pub on_failure: OnFailure,
+    /// Visitors return only to these paths and those below them.
+    #[serde(default = "root")]
+    pub return_paths: Vec<String>,
+    /// A request for one of these paths, or one below them, ends the visit.
+    #[serde(default)]
+    pub done_paths: Vec<String>,
+    /// How long the visit continues after that, so that the page can load.
+    #[serde(default = "number::<10>")]
+    pub done_grace_s: u32,
+    /// A visit ends after this time without a request.
+    #[serde(default = "number::<300>")]
+    pub idle_timeout_s: u32,
+    /// The number of tickets after which a successor replaces the opening.
+    #[serde(default = "number::<1_000_000>")]
+    pub rollover_after: u32,
+}
+
+fn root() -> Vec<String> {
+    vec!["/".to_owned()]
+}
+
+fn number<const N: u32>() -> u32 {
+    N
+}
+
+/// A gate setting that cannot be used.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("`{field}`: expected {expected}")]
+pub struct InvalidSetting {
+    field: &'static str,
+    expected: &'static str,
+}
+
+fn require(holds: bool, field: &'static str, expected: &'static str) -> Result<(), InvalidSetting> {
+    if holds { Ok(()) } else { Err(InvalidSetting { field, expected }) }
+}
+
+/// Checks that `url` is an origin to which passes and cookies can be sent safely.
+pub fn check_origin(field: &'static str, url: &str) -> Result<(), InvalidSetting> {
+    let is_origin = url.parse::<Uri>().is_ok_and(|uri| {
+        let (Some(scheme), Some(authority)) = (uri.scheme_str(), uri.authority()) else { return false };
+        let is_local = matches!(authority.host(), "localhost" | "127.0.0.1" | "[::1]");
+        (scheme == "https" || scheme == "http" && is_local)
+            && !url.contains('@')
+            && url.trim_end_matches('/') == format!("{scheme}://{authority}")
+    });
+    require(is_origin, field, "an origin like https://shop.example, without a path (http only for localhost)")
+}
+
+impl SiteConfig {
+    /// Checks the site, which must differ from the `earlier` ones.
+    pub fn check(&self, earlier: &[Self]) -> Result<(), InvalidSetting> {
+        let are_paths = |paths: &[String]| paths.iter().all(|path| is_path(path) && !path.contains('?'));
+        require(OpeningId::new(&self.name).is_ok(), "name", "1 to 64 characters of [a-z0-9-]")?;
+        require(earlier.iter().all(|site| site.name != self.name), "name", "a name that no other site has")?;
+        check_origin("url", &self.url)?;
+        let id = self.opening.as_str();
+        let fits = id.len() <= MAX_OPENING_CHARS && !id.contains("--");
+        require(fits, "opening", "an id of at most 52 characters, without `--`")?;
+        let is_own = earlier.iter().all(|site| site.opening != self.opening);
+        require(is_own, "opening", "an opening that no other site uses")?;
+        let can_return = !self.return_paths.is_empty() && are_paths(&self.return_paths);
+        require(can_return, "return_paths", "one or more paths like /tickets")?;
+        let can_stay = are_paths(&self.done_paths) && !self.is_done("/");
+        require(can_stay, "done_paths", "paths like /checkout/thanks")?;
+        require(self.done_grace_s <= 3_600, "done_grace_s", "0 to 3600")?;
+        require((5..=86_400).contains(&self.idle_timeout_s), "idle_timeout_s", "5 to 86400")?;
+        require((1..=MAX_ROLLOVER_AFTER).contains(&self.rollover_after), "rollover_after", "1 to 1500000")
+    }
+
+    /// The site's origin without a trailing slash.
+    pub fn origin(&self) -> &str {
+        self.url.trim_end_matches('/')
+    }
+
+    /// Whether a request for `target`, a path with its query, ends the visit.
+    pub(super) fn is_done(&self, target: &str) -> bool {
+        self.done_paths.iter().any(|path| is_below(target, path))
+    }
+
+    /// `target` if visitors may return to it, and otherwise the first return path.
+    pub(super) fn return_path<'a>(&'a self, target: &'a str) -> &'a str {
+        let is_listed = self.return_paths.iter().any(|path| is_below(target, path));
+        if is_listed && is_path(target) && !is_below(target, MOUNT) {
+            target
+        } else {
+            self.return_paths.first().map_or("/", String::as_str)
+        }
+    }
+}
+
+fn path_of(target: &str) -> &str {
+    target.split_once('?').map_or(target, |(path, _)| path)
+}
+
+fn is_below(target: &str, parent: &str) -> bool {
+    let rest = path_of(target).strip_prefix(parent.trim_end_matches('/'));
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// Whether `target` can follow an origin, and means the same after a browser has normalised it.
+fn is_path(target: &str) -> bool {
+    let path = percent_decode_str(path_of(target)).decode_utf8_lossy();
+    target.starts_with('/')
+        && target.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'#')
+        && path.split(['/', '\\']).all(|segment| segment != ".." && segment != ".")
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    fn site(changes: Value) -> SiteConfig {
+        let mut site =
+            json!({"name": "shop", "url": "https://shop.example/", "opening": "sale", "on_failure": "open"});
+        site.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
+        serde_json::from_value(site).unwrap()
+    }
+
+    #[test]
+    fn visitors_return_only_to_listed_paths_of_the_site() {
+        let shop = site(json!({"return_paths": ["/tickets", "/films/"]}));
+        for allowed in ["/tickets?film=7&next=/../a", "/tickets/7", "/films", "/films/%EC%98%81"] {
+            assert_eq!(shop.return_path(allowed), allowed);
+        }
+        for refused in ["/ticketsx", "/admin", "/tickets/../admin", "/tickets/%2E%2e\\admin", "/tickets/a b"]
+        {
+            assert_eq!(shop.return_path(refused), "/tickets", "{refused}");
+        }
+        for refused in ["", "?a", "https://evil.example/", ".evil.example", "@evil.example", "/.usher/start"]
+        {
+            assert_eq!(site(json!({})).return_path(refused), "/", "{refused}");
+        }
+    }
+
+    #[test]
+    fn an_unusable_setting_is_refused_by_its_name() {
+        let earlier = [site(json!({"name": "first", "opening": "taken"}))];
+        assert_eq!(site(json!({})).check(&earlier), Ok(()));
+        for (field, value) in [
+            ("name", json!("first")),
+            ("name", json!("a/b")),
+            ("url", json!("http://shop.example")),
+            ("url", json!("https://shop.example/tickets")),
+            ("url", json!("shop.example")),
+            ("opening", json!("taken")),
+            ("opening", json!("sale--2")),
+            ("return_paths", json!([])),
+            ("done_paths", json!(["thanks"])),
+            ("done_paths", json!(["/"])),
+            ("idle_timeout_s", json!(0)),
+            ("rollover_after", json!(4_000_000)),
+        ] {
+            assert_eq!(site(json!({field: value})).check(&earlier).unwrap_err().field, field, "{value}");
+        }
+    }
+}

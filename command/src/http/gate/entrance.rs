@@ -1,0 +1,174 @@
+//! The two ways to get a session: directly while the room has space, or with a
+//! pass from the waiting room.
+//!
+//! Both call the public API in process, on the visitor's behalf. Its rate limits,
+//! rules and forwarding therefore apply exactly as to the visitor's own requests.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::Body;
+use axum::extract::{ConnectInfo, Request, State};
+use axum::http::request::Parts;
+use axum::http::{Method, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use serde::Deserialize;
+use serde_json::json;
+use tower::ServiceExt;
+use usher_events::ids::{OpeningId, Ticket};
+use usher_events::time::{Timestamp, rfc3339};
+use usher_http::auth;
+use usher_http::body::{self, Query};
+use usher_http::peer::Peer;
+use usher_http::problem::Problem;
+
+use super::activity;
+use super::check::text;
+use super::config::OnFailure;
+use super::pages::{self, Notice};
+use super::session::Session;
+use super::site::Site;
+
+/// Admissions are at least 100 ms apart, and half a second during a rollover.
+const ENTRY_ATTEMPTS: u32 = 12;
+const BETWEEN_ATTEMPTS: Duration = Duration::from_millis(125);
+/// Parts of the `User-Agent` with which crawlers and link previews identify themselves.
+const CRAWLERS: [&str; 5] = ["bot/", "crawler", "spider", "+http", "facebookexternalhit"];
+/// The headers from which the API learns the visitor's address, and the request's id.
+const PASSED_ON: [&str; 4] = ["x-forwarded-for", "forwarded", "via", "x-request-id"];
+
+#[derive(Deserialize)]
+pub(super) struct ReturnQuery {
+    #[serde(default, rename = "return")]
+    pub(super) target: String,
+}
+
+/// Sets the probe cookie and redirects to [`start`].
+pub(super) fn probe(site: &Site, target: &str) -> Result<Response, Problem> {
+    pages::redirect(pages::start_url(site, target), Some(site.probe_cookie(&auth::mint())?))
+}
+
+/// Where a denied navigation is redirected to. Only a client that returns the probe cookie gets
+/// further, so one without cookies neither takes a slot nor loops.
+pub(super) async fn start(
+    State(site): State<Arc<Site>>,
+    Query(ReturnQuery { target }): Query<ReturnQuery>,
+    visitor: Parts,
+) -> Result<Response, Problem> {
+    let back = pages::return_url(&site, &target);
+    if site.is_inside(&visitor.headers, false) {
+        return pages::redirect(back, None);
+    }
+    let agent = text(&visitor.headers, header::USER_AGENT).unwrap_or_default().to_ascii_lowercase();
+    if CRAWLERS.iter().any(|part| agent.contains(part)) {
+        return Ok(pages::notice(&site, Notice::Unavailable, &target));
+    }
+    // The probe is also the visitor's secret, so a repeated request takes no second slot.
+    let probe = site.probe(&visitor.headers);
+    let Some((secret, bytes)) = probe.and_then(|probe| Some((probe, auth::secret(probe)?))) else {
+        return Ok(pages::notice(&site, Notice::CookiesNeeded, &target));
+    };
+    let Some(status) = activity::ask_status(&site).await.or_else(|| site.known_status()) else {
+        return match site.config.on_failure {
+            OnFailure::Open => pages::redirect(back, None),
+            OnFailure::Closed => Ok(pages::notice(&site, Notice::Unavailable, &target)),
+        };
+    };
+    let ticket = Ticket::of_secret(&bytes);
+    let caller =
+        Caller { site: &site, visitor: &visitor, opening: &status.opening, ticket, credential: secret };
+    if status.has_space
+        && let Some(session) = caller.walk_in().await?
+    {
+        return pages::redirect(back, Some(site.session_cookie(&session)?));
+    }
+    pages::redirect(pages::room_url(&site, &status, &target), None)
+}
+
+#[derive(Deserialize)]
+pub(super) struct ExchangeQuery {
+    opening: OpeningId,
+    #[serde(default, rename = "return")]
+    target: String,
+}
+
+/// Exchanges the pass in `Authorization` for a session cookie, and names the URL to return to.
+pub(super) async fn exchange(
+    State(site): State<Arc<Site>>,
+    Query(ExchangeQuery { opening, target }): Query<ExchangeQuery>,
+    visitor: Parts,
+) -> Result<Response, Problem> {
+    if !site.has_opening(&opening) {
+        return Err(Problem::forbidden("this opening does not admit visitors to this site"));
+    }
+    let pass =
+        auth::credential(&visitor.headers)?.ok_or_else(|| Problem::unauthorized("a pass is required"))?;
+    let ticket = site.state.passes.verify(pass, &opening, Timestamp::now())?.sub;
+    // The pass says neither when the visit ends nor whether it has ended already.
+    let caller = Caller { site: &site, visitor: &visitor, opening: &opening, ticket, credential: pass };
+    let entry = caller.call(Method::PUT, "/entry").await?;
+    if !entry.status().is_success() {
+        return Ok(entry);
+    }
+    let cookie = site.session_cookie(&caller.session_of(entry).await?)?;
+    let headers = [(header::SET_COOKIE, cookie), (header::CACHE_CONTROL, pages::NO_STORE)];
+    Ok((headers, axum::Json(json!({ "url": pages::return_url(&site, &target) }))).into_response())
+}
+
+/// Calls the routes of one ticket.
+struct Caller<'a> {
+    site: &'a Site,
+    visitor: &'a Parts,
+    opening: &'a OpeningId,
+    ticket: Ticket,
+    credential: &'a str,
+}
+
+#[derive(Deserialize)]
+struct Entry {
+    #[serde(with = "rfc3339")]
+    leave_by: Timestamp,
+}
+
+impl Caller<'_> {
+    /// Joins and enters. A visitor who is not admitted promptly leaves again, because the waiting room
+    /// is on another origin and joins with a secret of its own.
+    async fn walk_in(&self) -> Result<Option<Session>, Problem> {
+        if !self.call(Method::PUT, "").await?.status().is_success() {
+            return Ok(None);
+        }
+        for _ in 0..ENTRY_ATTEMPTS {
+            let entry = self.call(Method::PUT, "/entry").await?;
+            match entry.status() {
+                status if status.is_success() => return self.session_of(entry).await.map(Some),
+                StatusCode::FORBIDDEN => tokio::time::sleep(BETWEEN_ATTEMPTS).await,
+                _ => break,
+            }
+        }
+        self.call(Method::DELETE, "").await.map(|_| None)
+    }
+
+    async fn session_of(&self, entry: Response) -> Result<Session, Problem> {
+        let entry = body::read(entry.into_body(), body::SMALL).await?;
+        let Entry { leave_by } = serde_json::from_slice(&entry).map_err(Problem::internal)?;
+        Ok(Session { opening: self.opening.clone(), ticket: self.ticket, expires_at: leave_by })
+    }
+
+    async fn call(&self, method: Method, suffix: &str) -> Result<Response, Problem> {
+        let mut request = Request::builder()
+            .method(method)
+            .uri(format!("/v1/openings/{}/tickets/{}{suffix}", self.opening, self.ticket))
+            .header(header::AUTHORIZATION, format!("Bearer {}", self.credential));
+        for name in PASSED_ON {
+            for value in self.visitor.headers.get_all(name) {
+                request = request.header(name, value);
+            }
+        }
+        if let Some(peer) = self.visitor.extensions.get::<ConnectInfo<Peer>>() {
+            request = request.extension(*peer);
+        }
+        let request = request.body(Body::empty()).map_err(Problem::internal)?;
+        let Ok(response) = self.site.api.clone().oneshot(request).await;
+        Ok(response)
+    }
+}

@@ -1,0 +1,84 @@
+//! The gate: protects an unmodified site through its reverse proxy (`docs/gate.md`).
+//!
+//! A check costs one HMAC and one lookup in memory. It never waits for a writer
+//! or another instance. The routes are outside `/v1/`, so sessions stay valid
+//! while the API refuses commands.
+
+mod activity;
+mod check;
+mod config;
+mod entrance;
+mod pages;
+mod rollover;
+mod room;
+mod session;
+mod site;
+mod upkeep;
+
+use std::future::ready;
+use std::sync::Arc;
+
+use axum::Router;
+use axum::extract::{Request, State};
+use axum::response::Response;
+use axum::routing::{any, get, post};
+use futures::future::join_all;
+use usher_http::body::{Json, Query};
+use usher_http::problem::Problem;
+
+pub use config::{InvalidSetting, OnFailure, SiteConfig, check_origin};
+
+use super::{CommandState, Forwarder};
+use activity::{Answer, Report};
+use entrance::ReturnQuery;
+use site::Site;
+
+/// The gate's routes for the checked `sites`, and the background work that they need, which runs until
+/// it is dropped. `room_url` is the origin of usher's pages, and `api` is [`super::router`].
+pub fn router(
+    room_url: &str,
+    sites: &[SiteConfig],
+    state: &CommandState,
+    api: &Router,
+    forwarder: Option<&Forwarder>,
+) -> (Router, impl Future<Output = ()> + Send + use<>) {
+    let site = |config: &SiteConfig| {
+        Arc::new(Site::new(config.clone(), room_url, state.clone(), api.clone(), forwarder.cloned()))
+    };
+    let sites: Arc<[Arc<Site>]> = sites.iter().map(site).collect();
+    let between_instances = Router::new().route(activity::PATH, post(hear)).with_state(Arc::clone(&sites));
+    let routes = sites.iter().map(routes_of).fold(between_instances, Router::merge);
+    (routes, async move { drop(join_all(sites.iter().cloned().map(upkeep::run)).await) })
+}
+
+/// Each site has literal routes, which saves a check from parsing its path and labels its metrics.
+fn routes_of(site: &Arc<Site>) -> Router {
+    let path = |name: &str| format!("/gate/{}/{name}", site.config.name);
+    let answer = |respond: fn(&Site, &Request) -> Response| {
+        any(move |State(site): State<Arc<Site>>, request: Request| ready(respond(&site, &request)))
+    };
+    let entry_page = |State(site): State<Arc<Site>>, Query(query): Query<ReturnQuery>| {
+        ready(pages::entry(&site, &query.target))
+    };
+    let queue = |State(site): State<Arc<Site>>, Query(query): Query<ReturnQuery>| {
+        ready(entrance::probe(&site, &query.target))
+    };
+    Router::new()
+        .route(&path("auth-request"), answer(check::auth_request))
+        .route(&path("forward-auth"), answer(check::forward_auth))
+        .route(&path("denied"), answer(check::denied))
+        .route(&path("queue"), get(queue))
+        .route(&path("start"), get(entrance::start))
+        .route(&path("enter"), get(entry_page).post(entrance::exchange))
+        .route(&path("enter.js"), get(|| ready(pages::entry_script())))
+        .with_state(Arc::clone(site))
+}
+
+async fn hear(
+    State(sites): State<Arc<[Arc<Site>]>>,
+    Json(report): Json<Report>,
+) -> Result<axum::Json<Answer>, Problem> {
+    let site = sites.iter().find(|site| site.config.name == report.site);
+    let site = site.ok_or_else(|| Problem::not_found("`gate.sites` has no such site on this instance"))?;
+    activity::hear(site, &report).map(axum::Json)
+}

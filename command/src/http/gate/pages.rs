@@ -1,0 +1,104 @@
+//! What visitors get from the gate: redirects, and a few small pages on the site's host.
+
+use axum::body::Body;
+use axum::http::{HeaderValue, StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use usher_http::problem::Problem;
+
+use super::config::MOUNT;
+use super::room::Status;
+use super::site::Site;
+
+pub(super) const NO_STORE: HeaderValue = HeaderValue::from_static("no-store");
+const PAGE: &str = include_str!("page.html");
+const SCRIPT: &str = include_str!("../../../../web/waiting-room/gate-entry.js");
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'unsafe-inline'; connect-src 'self'; \
+    base-uri 'none'; frame-ancestors 'none'";
+const IN_QUERY: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'_').remove(b'.');
+/// nginx refuses a response whose headers exceed 4 kB.
+const MAX_RETURN_BYTES: usize = 3_000;
+
+/// The allowed return path for `target`, encoded for a query string.
+fn return_parameter(site: &Site, target: &str) -> String {
+    let encoded = |target| utf8_percent_encode(site.config.return_path(target), IN_QUERY).to_string();
+    Some(encoded(target)).filter(|path| path.len() <= MAX_RETURN_BYTES).unwrap_or_else(|| encoded(""))
+}
+
+pub(super) fn return_url(site: &Site, target: &str) -> String {
+    format!("{}{}", site.config.origin(), site.config.return_path(target))
+}
+
+pub(super) fn start_url(site: &Site, target: &str) -> String {
+    format!("{}{MOUNT}/start?return={}", site.config.origin(), return_parameter(site, target))
+}
+
+/// `over` tells the page not to look for a successor, which would bring the visitor straight back.
+pub(super) fn room_url(site: &Site, status: &Status, target: &str) -> String {
+    let over = if status.is_over { "&over" } else { "" };
+    format!("{}/openings/{}?return={}{over}", site.room_url, status.opening, return_parameter(site, target))
+}
+
+pub(super) fn empty(status: StatusCode) -> Response {
+    let mut response = Response::new(Body::empty());
+    *response.status_mut() = status;
+    response.headers_mut().insert(header::CACHE_CONTROL, NO_STORE);
+    response
+}
+
+pub(super) fn redirect(url: String, cookie: Option<HeaderValue>) -> Result<Response, Problem> {
+    let mut response = empty(StatusCode::FOUND);
+    response.headers_mut().insert(header::LOCATION, url.try_into().map_err(Problem::internal)?);
+    response.headers_mut().extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
+    Ok(response)
+}
+
+/// Why a visitor cannot go on.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Notice {
+    CookiesNeeded,
+    Unavailable,
+}
+
+pub(super) fn notice(site: &Site, notice: Notice, target: &str) -> Response {
+    let url = return_url(site, target);
+    match notice {
+        Notice::CookiesNeeded => {
+            let texts = ["Please allow cookies for this site.", "이 사이트의 쿠키를 허용해 주세요."];
+            (StatusCode::FORBIDDEN, page(texts, &url, false)).into_response()
+        }
+        Notice::Unavailable => {
+            let texts = ["This site cannot let you in right now.", "지금은 사이트에 입장할 수 없습니다."];
+            (StatusCode::SERVICE_UNAVAILABLE, [(header::RETRY_AFTER, "30")], page(texts, &url, false))
+                .into_response()
+        }
+    }
+}
+
+/// The page that exchanges the pass in its fragment. Its text appears only if that fails.
+pub(super) fn entry(site: &Site, target: &str) -> Response {
+    page(["You could not be let in.", "입장하지 못했습니다."], &return_url(site, target), true)
+}
+
+pub(super) fn entry_script() -> Response {
+    let kind = HeaderValue::from_static("text/javascript; charset=utf-8");
+    ([(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, NO_STORE)], SCRIPT).into_response()
+}
+
+fn page([english, korean]: [&str; 2], retry_url: &str, is_entry: bool) -> Response {
+    let (script, hidden) =
+        if is_entry { (r#"<script type="module" src="enter.js"></script>"#, " hidden") } else { ("", "") };
+    let html = PAGE
+        .replace("{script}", script)
+        .replace("{hidden}", hidden)
+        .replace("{english}", english)
+        .replace("{korean}", korean)
+        .replace("{retry_url}", &retry_url.replace('&', "&amp;").replace('"', "&quot;"));
+    let headers = [
+        (header::CONTENT_TYPE, "text/html; charset=utf-8"),
+        (header::CACHE_CONTROL, "no-store"),
+        (header::CONTENT_SECURITY_POLICY, POLICY),
+        (header::REFERRER_POLICY, "no-referrer"),
+    ];
+    (headers, html).into_response()
+}

@@ -1,0 +1,108 @@
+//! A site's room: its configured opening and that opening's successors.
+//!
+//! A successor's id is `{opening}--{n}`, with `n` chosen so that it falls into
+//! the same partition. One instance therefore owns the whole room.
+
+use serde::{Deserialize, Serialize};
+use usher_events::ids::OpeningId;
+use usher_events::states::OpeningState::{Closed, Draining, Open, Paused};
+
+use crate::presence::{Load, Summary};
+use crate::writer::Writers;
+
+/// 0 for the configured opening, `n` for a successor, none for an unrelated opening.
+pub(super) fn generation(first: &OpeningId, opening: &OpeningId) -> Option<u32> {
+    match opening.as_str().strip_prefix(first.as_str())? {
+        "" => Some(0),
+        suffix => suffix.strip_prefix("--")?.parse().ok(),
+    }
+}
+
+/// Where new visitors go.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Status {
+    pub(super) opening: OpeningId,
+    /// The opening takes no more joins and has no successor.
+    pub(super) is_over: bool,
+    /// A new visitor would be admitted within about a second.
+    pub(super) has_space: bool,
+}
+
+/// The openings of a room, oldest first.
+#[derive(Debug)]
+pub(super) struct Room {
+    members: Vec<Summary>,
+    current: usize,
+}
+
+impl Room {
+    /// None if this instance does not own the room, or its opening does not exist.
+    pub(super) fn owned(writers: &Writers, first: &OpeningId) -> Option<Self> {
+        let is_member = |opening: &OpeningId| generation(first, opening).is_some();
+        let mut members = writers.presence().summaries(writers.partition_of(first), is_member);
+        members.sort_by_key(|member| generation(first, &member.opening));
+        Self::of(members)
+    }
+
+    pub(super) fn of(members: Vec<Summary>) -> Option<Self> {
+        let last = members.len().checked_sub(1)?;
+        let current = members.iter().position(takes_joins).unwrap_or(last);
+        Some(Self { members, current })
+    }
+
+    pub(super) fn members(&self) -> &[Summary] {
+        &self.members
+    }
+
+    /// The opening that new visitors join.
+    pub(super) fn current(&self) -> &Summary {
+        &self.members[self.current]
+    }
+
+    /// The predecessor, while it can still have visitors.
+    pub(super) fn previous(&self) -> Option<&Summary> {
+        let mut older = self.members[..self.current].iter();
+        older.rfind(|member| member.load.state != Closed || member.load.occupied > 0)
+    }
+
+    /// The successor, while it is being prepared.
+    pub(super) fn next(&self) -> Option<&Summary> {
+        self.members[self.current + 1..].iter().find(|member| takes_joins(member))
+    }
+
+    /// The slots of the current opening that nobody has, or can get, in its predecessor.
+    pub(super) fn free_slots(&self) -> u32 {
+        let reserved = match self.previous().map(|previous| previous.load) {
+            None => 0,
+            Some(Load { state: Closed, occupied, .. }) => occupied,
+            Some(Load { waiting: 1.., .. }) => return 0,
+            Some(Load { capacity, occupied, .. }) => capacity.max(occupied),
+        };
+        let load = self.current().load;
+        load.capacity.saturating_sub(load.occupied + reserved)
+    }
+
+    pub(super) fn status(&self) -> Status {
+        let current = self.current();
+        let Load { state, waiting, admissions_per_minute, .. } = current.load;
+        // A successor is paused during a rollover, and the gate admits its visitors.
+        let admits = state == Open || state == Paused && self.previous().is_some();
+        let is_prompt = admissions_per_minute.is_none_or(|rate| waiting.saturating_mul(60) < rate);
+        Status {
+            opening: current.opening.clone(),
+            is_over: !takes_joins(current),
+            has_space: admits && is_prompt && waiting < self.free_slots(),
+        }
+    }
+
+    /// The first unused id in the room's partition.
+    pub(super) fn successor_id(&self, writers: &Writers, first: &OpeningId) -> Option<OpeningId> {
+        let last = generation(first, &self.members.last()?.opening)?;
+        let mut ids = (last..u32::MAX).map_while(|n| OpeningId::new(&format!("{first}--{}", n + 1)).ok());
+        ids.find(|id| writers.partition_of(id) == writers.partition_of(first))
+    }
+}
+
+fn takes_joins(member: &Summary) -> bool {
+    !matches!(member.load.state, Draining | Closed)
+}

@@ -1,0 +1,117 @@
+//! The session cookie: `{opening}.{ticket}.{expiry}.{HMAC-SHA-256}`.
+//!
+//! Its keys are derived from the pass key ring, so every instance accepts it
+//! without further settings and without a public-key operation.
+
+use std::sync::{PoisonError, RwLock};
+
+use axum::http::{HeaderMap, header};
+use hmac::{Hmac, Mac};
+use sha2::Sha256;
+use usher_events::ids::{OpeningId, Ticket};
+use usher_events::time::Timestamp;
+use usher_http::key_ring::KeyRing;
+
+/// One visit to one site.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Session {
+    pub(super) opening: OpeningId,
+    pub(super) ticket: Ticket,
+    pub(super) expires_at: Timestamp,
+}
+
+/// One site's cookie keys. The first one signs.
+pub(super) struct SessionKeys {
+    purpose: String,
+    keys: RwLock<Vec<Hmac<Sha256>>>,
+}
+
+impl SessionKeys {
+    pub(super) fn new(site: &str, ring: &KeyRing) -> Self {
+        let keys = Self { purpose: format!("gate session of {site}"), keys: RwLock::default() };
+        keys.follow(ring);
+        keys
+    }
+
+    /// Picks up a rotated key ring.
+    pub(super) fn follow(&self, ring: &KeyRing) {
+        let derived = ring.derive(&self.purpose);
+        let keys = derived.iter().filter_map(|key| Hmac::new_from_slice(key).ok()).collect();
+        *self.keys.write().unwrap_or_else(PoisonError::into_inner) = keys;
+    }
+
+    /// The cookie's value; none if the ring is empty.
+    pub(super) fn sign(&self, session: &Session) -> Option<String> {
+        let text = format!("{}.{}.{}", session.opening, session.ticket, session.expires_at.0);
+        let key = self.keys.read().unwrap_or_else(PoisonError::into_inner).first()?.clone();
+        let tag = const_hex::encode(key.chain_update(&text).finalize().into_bytes());
+        Some(format!("{text}.{tag}"))
+    }
+
+    /// The session, if the cookie is authentic and has not expired.
+    pub(super) fn verify(&self, cookie: &str, now: Timestamp) -> Option<Session> {
+        let (text, tag) = cookie.rsplit_once('.')?;
+        let tag: [u8; 32] = const_hex::decode_to_array(tag).ok()?;
+        let keys = self.keys.read().unwrap_or_else(PoisonError::into_inner);
+        keys.iter().find(|&key| key.clone().chain_update(text).verify_slice(&tag).is_ok())?;
+        let mut parts = text.split('.');
+        let session = Session {
+            opening: parts.next()?.parse().ok()?,
+            ticket: Ticket(const_hex::decode_to_array(parts.next()?).ok()?),
+            expires_at: Timestamp(parts.next()?.parse().ok()?),
+        };
+        (now < session.expires_at).then_some(session)
+    }
+}
+
+/// The value of the cookie `name`. Works on bytes, because the site's own cookies need not be ASCII.
+pub(super) fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+    let lines = headers.get_all(header::COOKIE).into_iter();
+    let mut pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
+    let value = pairs.find_map(|pair| pair.trim_ascii().strip_prefix(name.as_bytes())?.strip_prefix(b"="));
+    str::from_utf8(value?).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use axum::http::HeaderValue;
+
+    use super::*;
+
+    fn ring(letters: &str) -> KeyRing {
+        let key = |letter: char| (letter.to_string(), format!("{}A", letter.to_string().repeat(42)).into());
+        KeyRing::new(letters.chars().map(key).collect()).unwrap()
+    }
+
+    #[test]
+    fn a_cookie_is_valid_unchanged_on_its_site_until_it_expires_or_its_key_is_removed() {
+        let (keys, now) = (SessionKeys::new("shop", &ring("a")), Timestamp(999));
+        let session = Session {
+            opening: "sale".parse().unwrap(),
+            ticket: Ticket([7; 32]),
+            expires_at: Timestamp(1_000),
+        };
+        let cookie = keys.sign(&session).unwrap();
+        assert_eq!(keys.verify(&cookie, now), Some(session.clone()));
+        assert_eq!(keys.verify(&cookie, session.expires_at), None);
+        assert_eq!(SessionKeys::new("other", &ring("a")).verify(&cookie, now), None);
+        for at in 0..cookie.len() {
+            let mut forged = cookie.clone();
+            forged.replace_range(at..=at, if &cookie[at..=at] == "2" { "3" } else { "2" });
+            assert_eq!([keys.verify(&forged, now), keys.verify(&cookie[..at], now)], [None, None], "{at}");
+        }
+        keys.follow(&ring("ba"));
+        assert_eq!(keys.verify(&cookie, now), Some(session));
+        keys.follow(&ring("b"));
+        assert_eq!(keys.verify(&cookie, now), None);
+    }
+
+    #[test]
+    fn the_cookie_is_found_among_those_of_the_site() {
+        let mut headers = HeaderMap::new();
+        for line in ["usher-shop-2=a", "name=영희; usher-shop=b; last=c"] {
+            headers.append(header::COOKIE, HeaderValue::from_bytes(line.as_bytes()).unwrap());
+        }
+        assert_eq!([cookie(&headers, "usher-shop"), cookie(&headers, "usher")], [Some("b"), None]);
+    }
+}

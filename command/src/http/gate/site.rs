@@ -1,0 +1,145 @@
+//! One protected site: its settings, its sessions and the state of its room.
+
+use std::sync::{Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+use axum::Router;
+use axum::http::{HeaderMap, HeaderValue};
+use usher_events::ids::{Actor, CommandId, OpeningId};
+use usher_events::time::Timestamp;
+use usher_http::problem::Problem;
+use usher_opening::{Command, Resource};
+
+use super::activity::Activity;
+use super::config::{MOUNT, SiteConfig};
+use super::room::{Room, Status, generation};
+use super::session::{Session, SessionKeys, cookie};
+use crate::http::{CommandState, Forwarder, problems};
+use crate::writer::Reply;
+
+/// How long the room may be without a reachable owner before the failure mode applies. Covers an
+/// orderly change of owner.
+const FAILS_AFTER: Duration = Duration::from_secs(5);
+/// The probe cookie only has to survive one redirect.
+const PROBE_LASTS_S: i64 = 120;
+
+pub(super) struct Site {
+    pub(super) config: SiteConfig,
+    pub(super) room_url: String,
+    pub(super) state: CommandState,
+    /// The public API, with its rate limits and forwarding.
+    pub(super) api: Router,
+    pub(super) forwarder: Option<Forwarder>,
+    pub(super) keys: SessionKeys,
+    pub(super) activity: Activity,
+    session_name: String,
+    probe_name: String,
+    last_status: Mutex<Option<(Status, Instant)>>,
+}
+
+impl Site {
+    pub(super) fn new(
+        config: SiteConfig,
+        room_url: &str,
+        state: CommandState,
+        api: Router,
+        forwarder: Option<Forwarder>,
+    ) -> Self {
+        Self {
+            room_url: room_url.trim_end_matches('/').to_owned(),
+            keys: SessionKeys::new(&config.name, state.passes.ring()),
+            activity: Activity::default(),
+            session_name: format!("usher_{}", config.name),
+            probe_name: format!("usher_{}_probe", config.name),
+            last_status: Mutex::default(),
+            config,
+            state,
+            api,
+            forwarder,
+        }
+    }
+
+    pub(super) fn has_opening(&self, opening: &OpeningId) -> bool {
+        generation(&self.config.opening, opening).is_some()
+    }
+
+    pub(super) fn verify(&self, cookie: &str) -> Option<Session> {
+        self.keys.verify(cookie, Timestamp::now()).filter(|session| self.has_opening(&session.opening))
+    }
+
+    /// Whether the request belongs to a live visit, for which it then counts as activity.
+    pub(super) fn is_inside(&self, headers: &HeaderMap, is_done: bool) -> bool {
+        let Some(cookie) = cookie(headers, &self.session_name) else { return false };
+        let Some(session) = self.verify(cookie) else { return false };
+        self.touch(&session, is_done).unwrap_or_else(|| self.activity.record(&session, cookie, is_done))
+    }
+
+    /// Records activity, and returns whether the visit is live. None if another instance owns the room.
+    pub(super) fn touch(&self, session: &Session, is_done: bool) -> Option<bool> {
+        let writers = &self.state.writers;
+        let partition = writers.partition_of(&self.config.opening);
+        writers.presence().touch(partition, &session.opening, &session.ticket, is_done)
+    }
+
+    pub(super) fn owned_room(&self) -> Option<Room> {
+        Room::owned(&self.state.writers, &self.config.opening)
+    }
+
+    /// The room's status without asking another instance. None means that the failure mode applies.
+    pub(super) fn known_status(&self) -> Option<Status> {
+        self.owned_room().map(|room| room.status()).or_else(|| {
+            let last = self.last_status.lock().unwrap_or_else(PoisonError::into_inner);
+            last.as_ref().map(|(status, _)| Status { has_space: false, ..status.clone() })
+        })
+    }
+
+    /// Stores the outcome of an attempt to get the room's status.
+    pub(super) fn remember(&self, status: Option<Status>) {
+        let mut last = self.last_status.lock().unwrap_or_else(PoisonError::into_inner);
+        *last = match status {
+            Some(status) => Some((status, Instant::now())),
+            None => last.take().filter(|(_, at)| at.elapsed() < FAILS_AFTER),
+        };
+    }
+
+    /// Decides a command in the gate's name. Its actor is not a timer, because the audit requires that
+    /// timers act only at deadlines that the log announced.
+    pub(super) async fn command(
+        &self,
+        opening: &OpeningId,
+        id: Option<CommandId>,
+        reason: &str,
+        command: Command,
+    ) -> Result<Resource, Problem> {
+        let actor = Actor::Operator("gate".into()).because(reason);
+        match self.state.ask(opening, id, actor, command)?.await {
+            Ok(Reply::Done { resource, .. }) => Ok(*resource),
+            Ok(Reply::Refused { refusal, .. }) => Err(problems::of_refusal(&refusal)),
+            Ok(Reply::Unknown | Reply::Elsewhere(_)) | Err(_) => Err(problems::outcome_unknown()),
+        }
+    }
+
+    pub(super) fn probe<'a>(&self, headers: &'a HeaderMap) -> Option<&'a str> {
+        cookie(headers, &self.probe_name)
+    }
+
+    /// A `Set-Cookie` value that shows whether the client keeps cookies.
+    pub(super) fn probe_cookie(&self, secret: &str) -> Result<HeaderValue, Problem> {
+        self.set_cookie(&self.probe_name, secret, MOUNT, PROBE_LASTS_S)
+    }
+
+    pub(super) fn session_cookie(&self, session: &Session) -> Result<HeaderValue, Problem> {
+        let value = self.keys.sign(session).ok_or_else(|| Problem::internal("`pass.keys` is empty"))?;
+        let lasts_s = session.expires_at.ms_since(Timestamp::now()) / 1_000 + 1;
+        self.set_cookie(&self.session_name, &value, "/", lasts_s)
+    }
+
+    fn set_cookie(&self, name: &str, value: &str, path: &str, lasts_s: i64) -> Result<HeaderValue, Problem> {
+        // Payment providers send buyers back with a cross-site POST, which `Lax` would strip of the
+        // cookie. Browsers accept `None` only with `Secure`.
+        let scope =
+            if self.config.url.starts_with("https:") { "Secure; SameSite=None" } else { "SameSite=Lax" };
+        let cookie = format!("{name}={value}; Path={path}; Max-Age={lasts_s}; HttpOnly; {scope}");
+        cookie.try_into().map_err(Problem::internal)
+    }
+}

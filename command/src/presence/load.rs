@@ -1,0 +1,41 @@
+//! How full an opening is, readable without asking its writer.
+
+use usher_events::event::TicketState;
+use usher_events::states::OpeningState;
+use usher_opening::Opening;
+
+/// An opening's state and counts, as of its last durable event.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Load {
+    /// The opening's state.
+    pub state: OpeningState,
+    /// Tickets ever issued.
+    pub tickets: u32,
+    /// Visitors who have a number and are present.
+    pub waiting: u32,
+    /// Visitors who are admitted or inside.
+    pub occupied: u32,
+    /// From the policy.
+    pub capacity: u32,
+    /// From the policy.
+    pub admissions_per_minute: Option<u32>,
+}
+
+impl Load {
+    pub(super) fn of(opening: &Opening) -> Self {
+        let (queue, policy) = (opening.queue(), opening.policy());
+        Self {
+            state: opening.state(),
+            tickets: u32::try_from(queue.len()).unwrap_or(u32::MAX),
+            waiting: queue.present(),
+            occupied: queue.count(TicketState::Admitted) + queue.count(TicketState::Inside),
+            capacity: policy.capacity,
+            admissions_per_minute: policy.admissions_per_minute,
+        }
+    }
+}
+
+/// Not part of [`Load`], which is computed for every join: this adds up all showings.
+pub(super) fn has_seats(opening: &Opening) -> bool {
+    opening.size() > opening.queue().len()
+}

@@ -1,0 +1,104 @@
+//! The gate on an instance that does not own its opening. `web/tests/gate.mjs` covers the rest.
+
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use axum::Router;
+use axum::body::Body;
+use axum::extract::{ConnectInfo, Request};
+use axum::http::header::{COOKIE, LOCATION, SET_COOKIE};
+use axum::middleware::map_request;
+use axum::response::Response;
+use serde_json::json;
+use tokio::net::TcpListener;
+use tower::ServiceExt;
+use usher_command::claims::Claims;
+use usher_command::http::{CommandState, Forwarder, JoinRateLimits, gate};
+use usher_http::auth::Keys;
+use usher_http::peer::Peer;
+use usher_log::simulated::SimulatedLog;
+
+use crate::http::forwarding::at;
+use crate::http::instance::{Instance, PARTITIONS, passes, writer_config};
+use crate::http::scenes::{opening, schedule};
+
+const PATIENCE: Duration = Duration::from_secs(120);
+
+fn gate_of(instance: &Instance, api: &Router) -> Router {
+    let site = json!({
+        "name": "shop", "url": "https://shop.example", "opening": "concert", "on_failure": "closed",
+        "done_paths": ["/thanks"], "done_grace_s": 0
+    });
+    let state = CommandState {
+        writers: instance.writers(),
+        keys: Keys::default(),
+        draw_keys: writer_config("").draw_keys,
+        passes: Arc::new(passes("usher", 'p')),
+        receipts: None,
+        claims: Arc::new(Claims::none()),
+        join_rates: Arc::new(JoinRateLimits::unlimited()),
+    };
+    let (sites, forwarder) = ([serde_json::from_value(site).unwrap()], Forwarder::new(PARTITIONS, PATIENCE));
+    let (routes, upkeep) = gate::router("https://queue.example", &sites, &state, api, Some(&forwarder));
+    tokio::spawn(upkeep);
+    routes
+}
+
+/// What the site's proxy at 10.0.0.1 asks for a visitor at 192.0.2.7.
+async fn ask(gate: &Router, route: &str, cookie: &str, target: &str) -> Response {
+    let request = Request::get(format!("/gate/shop/{route}"))
+        .header(COOKIE, cookie)
+        .header("x-forwarded-uri", target)
+        .header("x-forwarded-for", "192.0.2.7")
+        .extension(ConnectInfo(Peer([10, 0, 0, 1].into())));
+    gate.clone().oneshot(request.body(Body::empty()).unwrap()).await.unwrap()
+}
+
+async fn eventually<T>(look: impl AsyncFn() -> Option<T>) -> T {
+    let looking = async {
+        loop {
+            match look().await {
+                Some(found) => return found,
+                None => tokio::time::sleep(Duration::from_millis(20)).await,
+            }
+        }
+    };
+    tokio::time::timeout(PATIENCE, looking).await.expect("this is never so")
+}
+
+#[tokio::test]
+async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_the_visit() {
+    let (log, listener) = (SimulatedLog::new(PARTITIONS), TcpListener::bind("127.0.0.1:0").await.unwrap());
+    let owner = at(&log, 0, &format!("http://{}", listener.local_addr().unwrap()), PATIENCE);
+    let other = at(&log, 1, "http://127.0.0.1:1", PATIENCE);
+    let addresses = Arc::new(Mutex::new(Vec::new()));
+    let seen = Arc::clone(&addresses);
+    let api = owner.router.clone().layer(map_request(move |request: Request| {
+        seen.lock().unwrap().extend(request.headers().get_all("x-forwarded-for").iter().cloned());
+        std::future::ready(request)
+    }));
+    let (at_owner, at_other) = (gate_of(&owner, &owner.router), gate_of(&other, &other.router));
+    tokio::spawn(usher_http::server::serve(listener, at_owner.clone().merge(api), std::future::pending()));
+    owner.own_everything().await;
+    other.sees_another_owner().await;
+    owner.send(&schedule(&opening(-1))).await.expect(201);
+
+    // Until the opening has opened, visitors are sent to the waiting room.
+    let probe = format!("usher_shop_probe={}", "A".repeat(43));
+    let entered = eventually(async || {
+        let response = ask(&at_other, "start?return=/films", &probe, "").await;
+        response.headers().contains_key(SET_COOKIE).then_some(response)
+    });
+    let entered = entered.await;
+    assert_eq!(entered.headers()[LOCATION], "https://shop.example/films");
+    assert_eq!(addresses.lock().unwrap()[..2], ["192.0.2.7", "10.0.0.1"]);
+    let (cookie, attributes) = entered.headers()[SET_COOKIE].to_str().unwrap().split_once(';').unwrap();
+    assert!(attributes.ends_with("HttpOnly; Secure; SameSite=None"), "{attributes}");
+
+    assert_eq!(ask(&at_owner, "auth-request", cookie, "/films").await.status(), 204);
+    assert_eq!(ask(&at_other, "auth-request", cookie, "/thanks").await.status(), 204);
+    for gate in [&at_owner, &at_other] {
+        eventually(async || (ask(gate, "auth-request", cookie, "/").await.status() == 401).then_some(()))
+            .await;
+    }
+}

@@ -1,0 +1,33 @@
+// @ts-check
+// Runs on a protected site's host, at /.usher/enter. It exchanges the pass in the
+// fragment for the session cookie, and returns to the page that was asked for.
+
+const ATTEMPTS = 5;
+
+/**
+ * The URL to return to, or null if the pass was refused.
+ * @param {string} pass
+ * @returns {Promise<string | null>}
+ */
+async function exchange(pass) {
+  for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
+    try {
+      const answer = await fetch(location.href, { method: "POST", headers: { authorization: `Bearer ${pass}` } });
+      if (answer.ok) return (await answer.json()).url;
+      if (answer.status < 500) return null;
+    } catch {
+      // A network error is retried like a server error.
+    }
+    await new Promise((done) => setTimeout(done, attempt * 1_000));
+  }
+  return null;
+}
+
+const fragment = new URLSearchParams(location.hash.slice(1));
+history.replaceState(null, "", `${location.pathname}${location.search}`);
+const url = await exchange(fragment.get("pass") ?? "");
+const anchor = fragment.get("anchor");
+if (url) location.replace(anchor ? `${url}#${anchor}` : url);
+else document.querySelector("main")?.removeAttribute("hidden");
+
+export {};
