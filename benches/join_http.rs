@@ -12,7 +12,9 @@ mod shared;
 use axum::extract::{Json, Path};
 use axum::http::StatusCode;
 use serde::{Deserialize, Serialize};
-use shared::servers::{load, measure, my_part, serve_bare, serving, usher};
+use shared::servers::{
+    load, measure, measure_from_addresses, my_part, serve_bare, serving, usher, usher_with,
+};
 use shared::{Limit, Pairs, ROUNDS};
 
 #[derive(Deserialize)]
@@ -55,4 +57,19 @@ fn main() {
         }
         pairs.tell(Limit::AtLeast(limit));
     }
+    let mut pairs =
+        Pairs::new("joins with a limit per source against joins without, 64 connections", "per second");
+    for _ in 0..ROUNDS {
+        let [ours, theirs] = [Some(10), None].map(|max_per_source| {
+            let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
+            let opening = serde_json::json!({
+                "title": "The premiere", "opens_at": "2099-01-01T10:00:00Z", "closes_at": "2099-01-02T10:00:00Z",
+                "policy": {"max_per_source": max_per_source}
+            });
+            (usher_with(directory.path(), &opening), directory)
+        });
+        let (ours, theirs) = measure_from_addresses(ours.0.1, theirs.0.1, 64);
+        pairs.add(ours.per_second, theirs.per_second);
+    }
+    pairs.tell(Limit::AtLeast(0.95));
 }

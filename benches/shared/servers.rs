@@ -17,6 +17,8 @@ use super::{from_environment, median};
 const PART: &str = "USHER_BENCH_PART";
 const ADDRESS: &str = "USHER_BENCH_ADDRESS";
 pub(crate) const CONNECTIONS: &str = "USHER_BENCH_CONNECTIONS";
+/// If set, each visitor names an address of their own.
+const ADDRESSES: &str = "USHER_BENCH_ADDRESSES";
 const SECONDS: &str = "USHER_BENCH_SECONDS";
 /// How long a server has to come, and an opening to open.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -199,8 +201,21 @@ pub(crate) struct Joins {
 /// a second: the machine may change its pace from one to the next. The medians
 /// of each.
 pub(crate) fn measure(ours: SocketAddr, theirs: SocketAddr, connections: u64) -> (Joins, Joins) {
+    measure_with(ours, theirs, &[(CONNECTIONS, connections.to_string())])
+}
+
+/// The same through a proxy, where each visitor has another address.
+pub(crate) fn measure_from_addresses(
+    ours: SocketAddr,
+    theirs: SocketAddr,
+    connections: u64,
+) -> (Joins, Joins) {
+    measure_with(ours, theirs, &[(CONNECTIONS, connections.to_string()), (ADDRESSES, "1".to_owned())])
+}
+
+fn measure_with(ours: SocketAddr, theirs: SocketAddr, load: &[(&str, String)]) -> (Joins, Joins) {
     let turns = 0..from_environment(SECONDS, 10);
-    let turns: Vec<_> = turns.map(|_| (turn(ours, connections), turn(theirs, connections))).collect();
+    let turns: Vec<_> = turns.map(|_| (turn(ours, load), turn(theirs, load))).collect();
     let of = |side: fn(&(Joins, Joins)) -> &Joins| Joins {
         per_second: median(turns.iter().map(|turn| side(turn).per_second)),
         p99_us: median(turns.iter().map(|turn| side(turn).p99_us)),
@@ -208,8 +223,8 @@ pub(crate) fn measure(ours: SocketAddr, theirs: SocketAddr, connections: u64) ->
     (of(|(ours, _)| ours), of(|(_, theirs)| theirs))
 }
 
-fn turn(address: SocketAddr, connections: u64) -> Joins {
-    let figures = run_with("load", address, &[(CONNECTIONS, connections.to_string())]);
+fn turn(address: SocketAddr, load: &[(&str, String)]) -> Joins {
+    let figures = run_with("load", address, load);
     Joins { per_second: figures[0], p99_us: figures[1] }
 }
 
@@ -245,7 +260,7 @@ pub(crate) fn load(address: SocketAddr) {
 pub(crate) async fn visitors(mut stream: TcpStream, who: Range<u64>, until: Instant) -> Vec<u32> {
     stream.set_nodelay(true).unwrap();
     let (mut request, mut answer) = (Vec::new(), [0; 4_096]);
-    let mut took_us = Vec::new();
+    let (mut took_us, has_addresses) = (Vec::new(), std::env::var_os(ADDRESSES).is_some());
     for visitor in who {
         let begun = Instant::now();
         if begun >= until {
@@ -254,9 +269,12 @@ pub(crate) async fn visitors(mut stream: TcpStream, who: Range<u64>, until: Inst
         request.clear();
         request.extend_from_slice(b"PUT /v1/openings/premiere-2026/tickets/");
         request.extend_from_slice(ticket(visitor).to_string().as_bytes());
-        request.extend_from_slice(
-            b" HTTP/1.1\r\nhost: usher\r\ncontent-type: application/json\r\ncontent-length: 2\r\n\r\n{}",
-        );
+        request.extend_from_slice(b" HTTP/1.1\r\nhost: usher\r\ncontent-type: application/json\r\n");
+        if has_addresses {
+            let [a, b, c, d, ..] = visitor.wrapping_mul(0x9e37_79b9_7f4a_7c15).to_be_bytes();
+            request.extend_from_slice(format!("x-forwarded-for: {}.{b}.{c}.{d}\r\n", 11 + a % 80).as_bytes());
+        }
+        request.extend_from_slice(b"content-length: 2\r\n\r\n{}");
         stream.write_all(&request).await.unwrap();
         // Answers are small and come whole.
         let length = stream.read(&mut answer).await.unwrap();

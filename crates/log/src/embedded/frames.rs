@@ -111,12 +111,11 @@ impl Frames {
         Ok(Some(Appended { partition: head.partition, records }))
     }
 
-    /// Whether something stands behind the last whole append: one that was cut
-    /// off, or is being written.
+    /// Whether the next append is incomplete: it was cut off, or is being written.
     pub fn is_cut(&mut self) -> Result<bool, FramesError> {
         let rest = self.window.size().saturating_sub(self.position);
         let begun = self.window.get(self.position, rest.min(HEAD as u64) as usize)?.unwrap_or_default();
-        Ok(begun.iter().any(|byte| *byte != 0))
+        Ok(begun.iter().any(|byte| *byte != 0) && self.window.frame(self.position)?.is_none())
     }
 
     /// How many bytes were read, of how many. The last ones may be empty.
