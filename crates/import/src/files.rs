@@ -113,8 +113,9 @@ pub(super) struct Fault {
     pub(super) kind: Kind,
     pub(super) cause: Cause,
     /// The names and numbers that `problem` mentions, in order.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) values: Vec<String>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    #[schema(value_type = Vec<String>)]
+    pub(super) values: Box<[String]>,
     /// Path within the plan.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) path: Option<String>,
@@ -123,17 +124,19 @@ pub(super) struct Fault {
     pub(super) line: Option<usize>,
     pub(super) problem: String,
     /// Possible interpretations of an ambiguous amount.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) readings: Vec<Reading>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    #[schema(value_type = Vec<Reading>)]
+    pub(super) readings: Box<[Reading]>,
     /// The sheets, columns or units to choose from.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) candidates: Vec<Candidate>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    #[schema(value_type = Vec<Candidate>)]
+    pub(super) candidates: Box<[Candidate]>,
 }
 
 impl Fault {
     /// A fault of the price table, unless it arises while the plan is read.
     pub(super) fn new(cause: Cause, values: &[&dyn fmt::Display]) -> Self {
-        let values = Vec::from_iter(values.iter().map(|value| format!("{value:.MOST_VALUE_CHARS$}")));
+        let values = Box::from_iter(values.iter().map(|value| format!("{value:.MOST_VALUE_CHARS$}")));
         Self {
             file: File::Prices,
             kind: cause.kind(),
@@ -142,8 +145,8 @@ impl Fault {
             line: None,
             problem: cause.message(&values),
             values,
-            readings: Vec::new(),
-            candidates: Vec::new(),
+            readings: Box::default(),
+            candidates: Box::default(),
         }
     }
 
@@ -154,7 +157,7 @@ impl Fault {
             let stop = if self.problem.ends_with('?') { "" } else { "." };
             self.problem = format!("{}{stop} Candidates: {}", self.problem, named.join(", "));
         }
-        Self { candidates, ..self }
+        Self { candidates: candidates.into(), ..self }
     }
 
     pub(super) fn at(self, line: usize) -> Self {

@@ -102,7 +102,7 @@ pub(super) fn read(number: &str, currency: &str, said: Option<Decimal>, unit: Un
         let mut meant: Vec<String> = readings.iter().map(|one| one.price.to_string()).collect();
         meant.resize(2, "have too many decimals".to_owned());
         return Err(Fault {
-            readings,
+            readings: readings.into(),
             ..Fault::new(Cause::AmbiguousAmount, &[&number, &meant.join(" or ")])
         });
     }
