@@ -54,6 +54,18 @@ impl CheckIn {
 }
 
 impl Booking {
+    /// Where the guests sit now whom a door knew by `seats`, which may be from before a move.
+    fn current_seats(&self, seats: &[SeatId], booked: &[SeatId]) -> Vec<SeatId> {
+        let mut current = Vec::with_capacity(seats.len());
+        for seat in seats {
+            let seat = self.moved.get(seat).filter(|_| !booked.contains(seat)).unwrap_or(seat);
+            if !current.contains(seat) {
+                current.push(seat.clone());
+            }
+        }
+        current
+    }
+
     /// Refuses if any of `seats` is checked in.
     pub(super) fn check_not_in(&self, id: BookingId, seats: &[SeatId]) -> Result<(), Refusal> {
         let earlier = self.check_ins.iter().filter(|known| seats.iter().any(|seat| known.covers(seat)));
@@ -95,6 +107,9 @@ impl Opening {
             self.known_seats(&showing, seats)?;
         }
         let mut seats = seats.clone();
+        if entered_at.is_some() {
+            seats = found.current_seats(&seats, &booked);
+        }
         if entered_at.is_none() {
             let others: Vec<SeatId> = seats.iter().filter(|seat| !booked.contains(seat)).cloned().collect();
             if !others.is_empty() {

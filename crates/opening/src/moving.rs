@@ -82,7 +82,9 @@ impl Opening {
         self.set_seats(showing, &seats, SeatState::Booked);
         let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
         (booking.seats, booking.fares) = (seats, event.fares.only(&event.seats));
-        for seat in booking.check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats) {
+        booking.moved.extend(event.left.iter().map(|seat| (seat.clone(), seat.clone())));
+        let checked_in = booking.check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats);
+        for seat in checked_in.chain(booking.moved.values_mut()) {
             if let Some((_, new)) = event.left.iter().zip(&event.taken).find(|(old, _)| *old == seat) {
                 *seat = new.clone();
             }

@@ -27,6 +27,8 @@ pub(super) struct Booking {
     pub(super) seats: Vec<u32>,
     /// Those that were cancelled.
     pub(super) given_up: Vec<SeatId>,
+    /// For each seat that it was moved from, where that guest sits now. An offline door knows only the former.
+    pub(super) moved: BTreeMap<SeatId, SeatId>,
     pub(super) payment_reference: PaymentReference,
     pub(super) reference: Option<String>,
     pub(super) late: bool,
@@ -360,6 +362,7 @@ impl Opening {
             reference: event.reference.clone(),
             late: event.late,
             given_up: Vec::new(),
+            moved: BTreeMap::new(),
             check_ins: Vec::new(),
             fares: event.fares.clone(),
             is_paid: !by_visitor,

@@ -110,3 +110,12 @@ fn a_replaced_code_or_a_cancelled_booking_admits_nobody_but_offline_entries_are_
         doors.done(arrive(1, &[], Some(3)));
     }
 }
+
+#[test]
+fn an_offline_check_in_counts_for_the_seat_that_its_guest_was_moved_to() {
+    let mut doors = sold();
+    doors.staff(move_to(&["B1", "A2"], None));
+    doors.staff(move_to(&["B2", "A2"], None));
+    doors.done(arrive(1, &["A1"], Some(4)));
+    assert_eq!(doors.came_by(staff(), arrive(2, &["B2"], None)), "Door 1");
+}
