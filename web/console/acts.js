@@ -2,7 +2,7 @@
 // Who did what, as the log has it.
 
 import { html, story } from "./markup.js";
-import { say, when } from "./say.js";
+import { counted, moment, say, when } from "./say.js";
 
 /** @type {Record<string, [string, string] | undefined>} */
 const DEEDS = {
@@ -17,6 +17,8 @@ const DEEDS = {
   PolicyChanged: ["changed the rules", "규칙 변경"],
   MessageChanged: ["changed the message", "안내 변경"],
   VisitorsAdmitted: ["let people in by hand", "수동 입장"],
+  TicketsRemoved: ["removed from the queue", "대기열에서 제외"],
+  SourceRuled: ["changed a source's rule", "접속지 규칙 변경"],
   PlanAdded: ["added a plan", "배치도 추가"],
   ShowingAdded: ["added a showing", "회차 추가"],
   ShowingChanged: ["changed a showing", "회차 변경"],
@@ -41,8 +43,24 @@ const DEEDS = {
 /** @param {string} event */
 export const deedOf = (event) => say(...DEEDS[event] ?? [event, event]);
 
+/** The API's terse details, reworded. @param {string} what @param {string} detail @param {string | undefined} zone */
+function detailOf(what, detail, zone) {
+  if (what === "TicketsRemoved") {
+    const tickets = (/** @type {string} */ count) => counted(Number(count), "queue ticket", "장");
+    return detail.replace(/^(\w+) × (\d+)/, (_, source, count) => say(`${tickets(count)} of source ${source}`, `접속지 ${source}의 대기표 ${tickets(count)}`))
+      .replace(/^([0-9a-f]{12})[0-9a-f]{52}/, say("queue ticket $1…", "대기표 $1…"));
+  }
+  if (what === "SourceRuled") {
+    /** @type {Record<string, string>} */
+    const rules = { exempt: say("is exempt", "한도 면제"), blocked: say("is blocked", "차단"), limited: say("has the usual limit", "한도 다시 적용") };
+    return detail.replace(/^(\w+) (\w+)/, (_, source, rule) => `${source} ${rules[rule] ?? rule}`);
+  }
+  const starts = (/** @type {string} */ json) => [...json.matchAll(/"starts_at":"([\d:.TZ-]+)"/g)].map(([, at]) => moment(at, zone)).join("; ");
+  return what === "PolicyChanged" ? detail.replace(/phases \[\{.*?\}\]/, (json) => `phases (${starts(json)})`) : detail;
+}
+
 /** @param {import("./shell.js").Shell} shell */
 export const whoDidWhat = ({ watch, zone }) => [
   html("h3", {}, say("History", "작업 이력")),
-  story(watch.acts.map(({ at, who, what, detail }) => [when(at, zone), [html("b", {}, who), ` ${deedOf(what)}`, detail && `: ${detail}`]])),
+  story(watch.acts.map(({ at, who, what, detail }) => [when(at, zone), [html("b", {}, who), ` ${deedOf(what)}`, detail && `: ${detailOf(what, detail, zone)}`]])),
 ];

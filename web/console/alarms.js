@@ -2,6 +2,7 @@
 // What turns the line red: only what needs somebody now. The first that is true wins.
 
 import { counted, number, people, say, when } from "./say.js";
+import { concentration, liveTickets } from "./source-report.js";
 
 /**
  * @typedef {Pick<import("./shell.js").Shell, "status" | "watch" | "zone" | "now">} Evening
@@ -107,6 +108,19 @@ const lagging = ({ watch }) => ageOf(watch) > OLD_MS && {
 };
 
 /** @type {Alarm} */
+function concentrated({ watch }) {
+  const found = concentration(watch.sources.report, watch.policy?.max_per_source);
+  if (!found) return null;
+  const [own, total] = [liveTickets(found.source), found.total].map(number);
+  return {
+    name: found.isNearlyAll ? "one-source" : "concentrated",
+    says: say(`One address has ${own} of ${total} queue tickets.`, `대기표 ${total}장 중 ${own}장이 한 주소에서 왔습니다.`),
+    more: found.isNearlyAll ? say("It may be a proxy that usher does not trust.", "등록되지 않은 프록시일 수 있습니다.")
+      : say("It may be a script, or a shared network.", "매크로이거나 공용 네트워크일 수 있습니다."),
+  };
+}
+
+/** @type {Alarm} */
 function soldOut({ status, watch }) {
   const isTold = status.message !== null && status.message !== watch.earlierMessage;
   return status.sold_out && status.waiting > 0 && status.state !== "closed" && !isTold && {
@@ -138,6 +152,6 @@ const clocksApart = ({ watch: { instances, serverAheadMs: off } }) =>
 
 /** @param {Evening} evening @returns {Call | null} */
 export function alarmOf(evening) {
-  const alarms = [unheard, proxy, stuck, clock, silent, refused, lagging, soldOut, forgotten, clocksApart];
+  const alarms = [unheard, proxy, stuck, clock, silent, refused, lagging, concentrated, soldOut, forgotten, clocksApart];
   return alarms.map((alarm) => alarm(evening)).find(Boolean) || null;
 }

@@ -40,30 +40,50 @@ function refundLine({ status }, { ticket }, places) {
     : say(`A refund of ${amount} becomes due.`, `환불 대상이 됩니다: ${amount}.`);
 }
 
-/** What follows if these seats are cancelled. @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places */
-function consequences(shell, booking, places) {
+/** @param {Shell} shell */
+const delaysReturns = ({ watch, status }) => Boolean(watch.policy?.return_within_s) && status.state !== "closed";
+
+/** What follows if these seats are cancelled. @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} blocks */
+function consequences(shell, booking, places, blocks) {
   const [seats, used] = [placeNames(places), placeNames(places.filter(({ seat }) => seatsIn(booking.check_ins, [seat]).length > 0))];
   return [
     used && html("b", { class: "alarm" }, say(`Already checked in: ${used}. Somebody may be sitting there.`, `이미 입장한 좌석입니다: ${used}. 관객이 앉아 있을 수 있습니다.`)),
-    say(`${seats} will be free again at once.`, `${seats} 좌석이 바로 다시 풀립니다.`),
+    blocks ? say(`${seats} will be blocked, and not go on sale.`, `${seats} 좌석은 풀리지 않고 판매 중지됩니다.`)
+      : delaysReturns(shell) ? say(`${seats} will go on sale again after a random delay.`, `${seats} 좌석은 무작위 시간이 지난 뒤 다시 풀립니다.`)
+        : say(`${seats} will be free again at once.`, `${seats} 좌석이 바로 다시 풀립니다.`),
     refundLine(shell, booking, places),
     say("This can't be undone.", "되돌릴 수 없습니다."),
   ];
 }
 
+/** The fields of a cancellation, with its consequences kept up to date.
+ * @param {Shell} shell @param {Booking} booking @param {() => Booking["places"]} places */
+function cancellation(shell, booking, places) {
+  const [reason, follows] = [reasonField(), html("ul", { "aria-live": "polite" })];
+  const block = html("input", { name: "block", maxlength: 200, autocomplete: "off", oninput: show });
+  function show() { redraw(follows, consequences(shell, booking, places(), block.value.trim() !== "").map((line) => line && html("li", {}, line))); }
+  /** @param {string} done @param {string} path */
+  function send(done, path) {
+    const why = block.value.trim();
+    return shell.send(done, "DELETE", why ? `${path}?block=${encodeURIComponent(why)}` : path, undefined, reason.input.value);
+  }
+  show();
+  return { show, send, fields: [follows, field(say("To block the seats too, say why (optional)", "좌석도 판매 중지하려면 그 사유 (선택)"), block, "wide"), reason.label] };
+}
+
 /** @param {Shell} shell @param {Booking} booking @param {string} [seat] Chosen at first */
 export async function cancelSeat(shell, booking, seat = booking.seats[0]) {
-  const [name, reason, follows] = [referenceOf(booking), reasonField(), html("ul", { "aria-live": "polite" })];
-  const chosen = choice("seat", booking.places.map((place) => [place.seat, placeNames([place])]), seat, show);
+  const name = referenceOf(booking);
+  const chosen = choice("seat", booking.places.map((place) => [place.seat, placeNames([place])]), seat);
   const places = () => booking.places.filter((place) => place.seat === chosen.value);
-  function show() { redraw(follows, consequences(shell, booking, places()).map((line) => line && html("li", {}, line))); }
-  show();
+  const { show, send, fields } = cancellation(shell, booking, places);
+  chosen.addEventListener("change", show);
   const isSure = await ask({
     title: say(`Cancel one seat of ${name}?`, `${name} 예매에서 좌석 하나를 취소할까요?`),
-    fields: [field(say("Seat", "좌석"), chosen), follows, reason.label], danger: true, no: say("Keep the seat", "좌석 유지"), yes: say("Cancel the seat", "좌석 취소"),
+    fields: [field(say("Seat", "좌석"), chosen), ...fields], danger: true, no: say("Keep the seat", "좌석 유지"), yes: say("Cancel the seat", "좌석 취소"),
   });
   const done = say(`${placeNames(places())} is cancelled.`, `${placeNames(places())} 좌석을 취소했습니다.`);
-  if (isSure) await shell.send(done, "DELETE", `/bookings/${booking.booking}/seats/${encodeURIComponent(chosen.value)}`, undefined, reason.input.value);
+  if (isSure) await send(done, `/bookings/${booking.booking}/seats/${encodeURIComponent(chosen.value)}`);
 }
 
 /** Releases a hold that awaits a slow payment. @param {Shell} shell @param {Hold} hold */
@@ -73,6 +93,7 @@ export async function releaseUnpaid(shell, { hold, places }) {
     title: say(`Release ${seats}?`, `${seats} 선점을 해제할까요?`),
     lines: [
       say("The buyer has not paid yet. The seats will be free again at once.", "아직 입금되지 않았습니다. 좌석이 바로 다시 풀립니다."),
+      delaysReturns(shell) && say("If the showing is sold out, they return after a random delay instead.", "매진된 회차라면 무작위 시간이 지난 뒤에 풀립니다."),
       say("If the payment still arrives, a refund becomes due.", "이후에 입금되면 환불 대상이 됩니다."),
     ],
     fields: [reason.label], danger: true, no: say("Keep waiting", "계속 기다리기"), yes: say("Release seats", "선점 해제"),
@@ -82,13 +103,13 @@ export async function releaseUnpaid(shell, { hold, places }) {
 
 /** @param {Shell} shell @param {Booking} booking */
 export async function cancelBooking(shell, booking) {
-  const [name, reason] = [referenceOf(booking), reasonField()];
+  const [name, { send, fields }] = [referenceOf(booking), cancellation(shell, booking, () => booking.places)];
   const isSure = await ask({
-    title: say(`Cancel the booking ${name}?`, `${name} 예매를 취소할까요?`), lines: consequences(shell, booking, booking.places),
-    fields: [reason.label], danger: true, no: say("Keep the booking", "예매 유지"), yes: say("Cancel it", "예매 취소"),
+    title: say(`Cancel the booking ${name}?`, `${name} 예매를 취소할까요?`),
+    fields, danger: true, no: say("Keep the booking", "예매 유지"), yes: say("Cancel it", "예매 취소"),
   });
   const done = say(`${name} is cancelled.`, `${name} 예매를 취소했습니다.`);
-  return isSure ? shell.send(done, "DELETE", `/bookings/${booking.booking}`, undefined, reason.input.value) : null;
+  return isSure ? send(done, `/bookings/${booking.booking}`) : null;
 }
 
 /** @param {Shell} shell @param {string} refund @param {string} amount Empty where only the shop knows it */

@@ -3,6 +3,7 @@
 
 import { reprice } from "./change-prices.js";
 import { changes, patchOf, timeField, titleFields, venueFields } from "./edits.js";
+import { acceptsDuplicates } from "./external-ids.js";
 import { hallOf, small } from "./hall-drawing.js";
 import { field, html } from "./markup.js";
 import { planFiles } from "./plan-files.js";
@@ -47,12 +48,13 @@ const isSure = (kind, stake, yes) => ask({
 
 /** @param {Shell} shell @param {Stake["showing"]} showing @returns {Kind} */
 const correct = (shell, showing) => ({
-  name: say(["Correct it", "the title, hall name or venue; bookings stay"], ["정정", "제목, 상영관 이름, 장소, 예매는 그대로"]),
+  name: say(["Correct it", "the title, hall name, venue or id; bookings stay"], ["정정", "제목, 상영관 이름, 장소, ID, 예매는 그대로"]),
   fields: [...titleFields(showing), field(say("The hall's name", "상영관 이름"), html("input", { name: "hall", maxlength: 200 }), "wide"), ...venueFields()],
   deed: say("Correct it", "정정하기"),
   follows: (stake) => [say("Tickets and pages say the new name.", "티켓과 예매 페이지에 새 이름이 표시됩니다."), staying(stake)],
   async patch(stake) {
     const { hall: name, ...patch } = patchOf(stake.form, stake.showing);
+    if (patch.external_id && !await acceptsDuplicates(shell.desk, shell.opening, [{ ...stake.showing, ...patch }])) return null;
     if (!name) return patch;
     const { seating, details } = await shell.read(`/plans/${stake.showing.plan}`);
     return { ...patch, plan: await addPlan(shell, stake, { seating: { ...seating, name }, details }) };
@@ -101,13 +103,13 @@ const cancel = (shell) => ({
   async patch(stake) { return await isSure(this, stake, say("Cancel the showing", "회차 취소")) ? { cancelled: true } : null; },
 });
 
-/** @returns {Kind} */
-const reopen = () => ({
+/** @param {Shell} shell @returns {Kind} */
+const reopen = (shell) => ({
   name: say(["Sell it again", "without the old bookings"], ["다시 판매", "취소된 예매는 돌아오지 않음"]),
   fields: [],
   deed: say("Put it on sale again", "다시 판매하기"),
   follows: () => [say("It is sold again. What was cancelled stays cancelled.", "다시 판매합니다. 취소된 예매는 그대로입니다.")],
-  patch: async () => ({ cancelled: false }),
+  patch: async ({ showing }) => (await acceptsDuplicates(shell.desk, shell.opening, [showing]) ? { cancelled: false } : null),
 });
 
 /** @param {Shell} shell @returns {Kind} */
@@ -147,6 +149,6 @@ export const kindsOf = (shell, showing, prices) => ({
   correct: correct(shell, showing),
   prices: reprice(shell, showing, prices),
   postpone: postpone(shell, showing),
-  ...(showing.cancelled ? { reopen: reopen() } : { cancel: cancel(shell) }),
+  ...(showing.cancelled ? { reopen: reopen(shell) } : { cancel: cancel(shell) }),
   plan: replan(shell),
 });

@@ -43,7 +43,7 @@ export async function mount(section, shell) {
       if (!hasSent) shell.tell(say("Someone else changed this showing, so the form was reloaded.", "다른 사람이 이 회차를 변경하여 양식을 다시 불러왔습니다."), true);
       return void shell.mount();
     }
-    show(fields, { ends_at: null, venue: null, region: null, ...showing, ...titlesOf(showing), hall: hall.name });
+    show(fields, { ends_at: null, venue: null, region: null, external_id: null, ...showing, ...titlesOf(showing), hall: hall.name });
     redraw(title, `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`, cancelled && say(": cancelled", ": 취소됨"));
     redraw(follows, kind.follows(stake).map((line) => line && html("li", {}, line)));
     redraw(deed, kind.deed);

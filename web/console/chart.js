@@ -29,3 +29,19 @@ export function curve(into, top, width, points, ahead = []) {
       draw("path", { class: "curve", d: line(points) }),
       draw("path", { class: "ahead", d: line(ahead) })));
 }
+
+/** The share of a chart's width that a forecast may take. */
+const FORECAST_SHARE = 0.5;
+
+/** Spreads a series over a width of 100, from its first point to its last, however long the sale lasts.
+ * A forecast continues it, and is cut where it would squeeze the series.
+ * @param {number[][]} points `[time, value]`, in order @param {number[] | null} [target] Where the forecast ends */
+export function fitted(points, target = null) {
+  const last = points.at(-1);
+  if (!last) return { past: [], ahead: [] };
+  const [[from], [now, value]] = [points[0], last];
+  const to = target ? Math.min(target[0], from + (now - from) / (1 - FORECAST_SHARE)) : now;
+  const placed = (/** @type {number[][]} */ series) => series.map(([at, y]) => [100 * (at - from) / (to - from || 1), y]);
+  const ahead = target && to > now ? [last, [to, value + (target[1] - value) * (to - now) / (target[0] - now)]] : [];
+  return { past: placed(points), ahead: placed(ahead) };
+}

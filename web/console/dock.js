@@ -11,9 +11,9 @@ import { draw } from "../seats/element.js";
 /** The share of the axis that lies before tickets open, in percent. */
 const LOBBY = 15;
 
-/** Where a time is on the evening's axis, from 0 to 100; the charts share it.
+/** Where a time is on the evening's axis, from 0 to 100.
  * @param {import("./shell.js").Status} status @param {number} at */
-export function across(status, at) {
+function across(status, at) {
   const [opens, closes] = [Date.parse(status.opens_at), Date.parse(status.closes_at)];
   return Math.min(Math.max(LOBBY + (100 - LOBBY) * (at - opens) / (closes - opens), 0), 100);
 }

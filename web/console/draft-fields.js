@@ -1,18 +1,18 @@
 // @ts-check
 // The fields that a draft is typed into, and files are dropped on.
 
-import { instant } from "./draft.js";
 import { field, html } from "./markup.js";
 import { say } from "./say.js";
-import { ahead, instants } from "./venue-time.js";
+import { ahead, instant, instants } from "./venue-time.js";
 
 /** @typedef {import("./draft.js").Work} Work */
+/** @typedef {Pick<Work, "shell" | "changed" | "live"> & {draft: {zone: string}}} Editing What plain fields need of it */
 
 /** In base64 it still fits into a request. */
 const LARGEST_MB = 11;
 
 /** A field for `owner[key]`.
- * @param {Work} work @param {Record<string, any>} owner @param {string} key
+ * @param {Editing} work @param {Record<string, any>} owner @param {string} key
  * @param {import("./markup.js").Attributes} [attributes]
  */
 export const input = (work, owner, key, attributes) => html("input", {
@@ -33,7 +33,7 @@ export const titleFields = (work, titles, placeholder) => [
   field(say("Title in Korean", "제목, 한국어"), input(work, titles, "ko", { placeholder }), "wide"),
 ];
 
-/** What has to be said of a time because the clock changes. @param {Work} work @param {import("./draft.js").Time} time */
+/** What has to be said of a time because the clock changes. @param {Editing} work @param {import("./draft.js").Time} time */
 function clockChange({ draft: { zone }, shell, changed }, time) {
   if (!time.local) return null;
   const [{ length }, shown] = [instants(time.local, zone), time.local.slice(-5)];
@@ -47,7 +47,7 @@ function clockChange({ draft: { zone }, shell, changed }, time) {
     && html("small", {}, say(`The clock changes before then. This is ${shown} as it will show then.`, `그 전에 시계가 바뀝니다. 바뀐 시계로 ${shown}입니다.`));
 }
 
-/** @param {Work} work @param {string} label @param {string} name @param {import("./draft.js").Time} time */
+/** @param {Editing} work @param {string} label @param {string} name @param {import("./draft.js").Time} time */
 export const timeField = (work, label, name, time) => html("div", { class: "time" },
   field(label, input(work, time, "local", { name, type: "datetime-local", max: "9999-01-01T00:00" })),
   html("div", { role: "status" }, work.live(() => clockChange(work, time))));

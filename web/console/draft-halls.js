@@ -4,6 +4,7 @@
 import { nameOf, slug, typedPrices, unused } from "./draft.js";
 import { base64, choice, files, input, timeField, titleFields } from "./draft-fields.js";
 import { layoutForm, rebuild } from "./draft-layout.js";
+import { externalIdLabel } from "./external-ids.js";
 import { faultList, ignoredText, isQuestion } from "./file-faults.js";
 import { hallOf, large } from "./hall-drawing.js";
 import { blankLayout } from "./hall-layout.js";
@@ -22,6 +23,7 @@ const showingIn = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { local
  * @param {Work} work @param {string} name @param {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored">} read
  */
 function add({ draft, again }, name, read) {
+  draft.isRoomOnly = false;
   const old = draft.halls.find(({ source }) => source && source === read.source);
   const id = old?.id ?? unused(slug(name) || "hall", draft.halls.map((hall) => hall.id));
   const hall = { id, venue: old?.venue, region: old?.region, ...read, ...typedPrices(read.plan?.details ?? {}, draft.halls[0]?.currency ?? "") };
@@ -106,6 +108,7 @@ function showingsOf(work, hall) {
   const lines = showings.filter((showing) => showing.hall === hall.id).map((showing) => html("li", { class: "fields" },
     timeField(work, say("Begins", "시작"), "starts", showing.starts), timeField(work, say("Ends (optional)", "종료 (선택)"), "ends", showing.ends),
     titleFields(work, showing.titles, nameOf(hall)),
+    field(externalIdLabel(), input(work, showing, "externalId", { maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
     button(say("Remove", "삭제"), () => { showings.splice(showings.indexOf(showing), 1); work.again(); })));
   return html("ul", { class: "dates", "aria-label": say("Showings", "회차") }, lines);
 }
@@ -154,10 +157,18 @@ function hallPart(work, hall) {
 }
 
 /** @param {Work} work */
+function roomOnly({ draft, again }) {
+  const onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => { draft.isRoomOnly = target.checked; again(); };
+  return draft.halls.length === 0 && html("label", { class: "tick" }, html("input", { type: "checkbox", name: "room-only", checked: draft.isRoomOnly, onchange }),
+    say("No seats: this is only a waiting room for another site", "좌석 없음: 다른 사이트를 위한 대기실로만 씁니다"));
+}
+
+/** @param {Work} work */
 export function hallsStep(work) {
+  const heading = [html("h2", {}, say("Where is it shown, and when?", "어디서, 언제 상영하나요?")), roomOnly(work)];
+  if (work.draft.isRoomOnly) return heading;
   const { picker, dropping } = files(work, "plan", async (file) => addFile(work, { name: file.name, bytes: await base64(file) }));
-  return html("div", { class: "step", ...dropping },
-    html("h2", {}, say("Where is it shown, and when?", "어디서, 언제 상영하나요?")),
+  return html("div", { class: "step", ...dropping }, heading,
     html("div", { class: "fields dropzone" },
       button(say("Make a hall", "상영관 직접 만들기"), () => addLayout(work), { name: "make-hall" }),
       field(say("Or drop a list or grid of seats (CSV, xlsx), or a pretix plan", "또는 좌석 목록이나 배치표(CSV, xlsx), pretix 파일 넣기"), picker), fromEarlier(work)),

@@ -85,6 +85,7 @@ function pricesOf(work, hall) {
 
 /** @param {Work} work */
 export function pricesStep(work) {
+  if (work.draft.isRoomOnly) return html("h2", {}, say("A waiting room needs no prices", "대기실에는 가격이 필요 없습니다"));
   const halls = work.draft.halls.filter(({ faults }) => faults.length === 0);
   const title = halls.length > 0 ? say("What does a seat cost?", "좌석 가격은 얼마인가요?") : say("Prices need a hall first", "먼저 상영관이 필요합니다");
   return [html("h2", {}, title), halls.map((hall) => pricesOf(work, hall))];

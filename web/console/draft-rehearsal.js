@@ -76,6 +76,7 @@ function judged({ verdict: { held, source, rules, totals } }) {
 
 /** @param {Work} work */
 export function rehearsalStep(work) {
+  if (work.draft.isRoomOnly) return html("h2", {}, say("Only an opening with seats can be rehearsed here", "좌석이 있는 오픈만 여기서 리허설할 수 있습니다"));
   const report = work.draft.rehearsal;
   const visitors = html("input", { name: "visitors", type: "number", required: true, min: 1, max: 5_000, value: report?.rehearsed.visitors ?? 200 });
   const seconds = html("input", { name: "seconds", type: "number", required: true, min: 5, max: 600, value: 60 });

@@ -5,14 +5,16 @@
 import { amountsOf, priceOf, pricesOf } from "./amounts.js";
 import { isQuestion } from "./file-faults.js";
 import { planOf } from "./hall-layout.js";
-import { furtherRules, mainRules } from "./rule-meanings.js";
+import { phaseFaults, phasesOf } from "./phases.js";
+import { consistent, policyFaults } from "./policy.js";
+import { allRules } from "./rule-meanings.js";
 import { say } from "./say.js";
 import { ticketTypesOf, typeFault, typedTypes } from "./ticket-types.js";
-import { instants } from "./venue-time.js";
+import { instant } from "./venue-time.js";
 
 /**
  * @typedef {import("./say.js").Price} Price
- * @typedef {{local: string, later?: boolean}} Time On the venue's clock; `later` says which, where it shows that twice
+ * @typedef {import("./venue-time.js").Time} Time
  * @typedef {{en: string, ko: string}} Titles
  * @typedef {import("./file-faults.js").Fault} Fault
  * @typedef {import("./file-faults.js").Upload} Upload
@@ -44,8 +46,10 @@ import { instants } from "./venue-time.js";
  * @property {Time} drains
  * @property {Time} closes
  * @property {DraftHall[]} halls
- * @property {{hall: string, titles: Titles, starts: Time, ends: Time}[]} showings
- * @property {Record<string, any>} policy
+ * @property {{hall: string, titles: Titles, starts: Time, ends: Time, externalId?: string}[]} showings
+ * @property {boolean} isRoomOnly A waiting room for another site, without halls or showings
+ * @property {Record<string, any>} policy As typed; `policyOf` is what applies
+ * @property {import("./phases.js").TypedPhase[]} phases
  * @property {any} [rehearsal] Its report, until something changes that was played
  *
  * @typedef {object} Work What a step works with
@@ -59,13 +63,16 @@ import { instants } from "./venue-time.js";
 
 const LATE_S = 3_600;
 
-/** Unlike the API's defaults, these rules need no shop, call nobody into a sold-out hall, and sell no showing that has begun.
+/** Unlike the API's defaults, these rules need no shop, call nobody into a sold-out hall, sell no showing that has begun,
+ * and limit scripts and resellers.
  * @param {string} key @param {string} zone @param {boolean} hasShop @returns {Draft} */
 export const blank = (key, zone, hasShop) => ({
   key, zone, id: "", titles: { en: "", ko: "" }, poster: "", opens: { local: "" }, drains: { local: "" }, closes: { local: "" }, halls: [], showings: [],
+  isRoomOnly: false, phases: [],
   policy: {
-    ...Object.fromEntries([...mainRules(), ...furtherRules()].map(({ name, usual }) => [name, usual])),
+    ...Object.fromEntries(allRules().map(({ name, usual }) => [name, usual])),
     payment: hasShop ? "merchant" : "none", only_while_seats_last: true, sold_until_s: 0,
+    max_per_source: 10, max_per_source_after_draw: 100, return_within_s: 600, waitlist_enter_within_s: 1_800, rejoin: true,
   },
 });
 
@@ -75,6 +82,18 @@ export const completed = (stored, empty) => ({
   halls: stored.halls.map((hall) => ({ ...hall, types: hall.types ?? [] })),
   showings: stored.showings.map((showing) => ({ ...showing, ends: showing.ends ?? { local: "" } })),
 });
+
+/** @param {Draft} draft */
+export const appliesTo = ({ isRoomOnly }) => (/** @type {import("./rule-meanings.js").Rule} */ rule) => !isRoomOnly || Boolean(rule.ofQueue);
+
+/** @param {Draft} draft */
+function policyOf(draft) {
+  const policy = consistent(draft.policy);
+  return Object.fromEntries(allRules().filter(appliesTo(draft)).map(({ name }) => [name, policy[name]]));
+}
+
+/** @param {Draft} draft */
+const laterPhases = ({ phases, isRoomOnly }) => (isRoomOnly ? phases.map((phase) => ({ ...phase, maxSeats: null })) : phases);
 
 /** @param {string} text */
 export const slug = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[^a-z0-9]+/g, "-").slice(0, 40).replace(/^-|-$/g, "");
@@ -92,12 +111,6 @@ export const idOf = ({ id, titles }) => id.trim() || slug(titles.en);
 export const titleOf = ({ en, ko }) => say(en.trim() || ko.trim(), ko.trim() || en.trim());
 /** @param {DraftHall} hall @returns {string} */
 export const nameOf = ({ plan, source }) => String(plan?.seating.name || source);
-
-/** NaN where there is no such time, or it is not said which of two. @param {Time} time @param {string} zone */
-export function instant({ local, later }, zone) {
-  const found = instants(local, zone);
-  return found[found.length > 1 ? Number(later) : 0] ?? NaN;
-}
 
 /** The prices of a plan's details, as if they were typed. @param {any} details @param {string} currency Where they name none */
 export const typedPrices = ({ category_prices: categories = {}, seat_prices: seats = {}, ticket_types: types }, currency) => ({
@@ -153,7 +166,7 @@ function ruleLack({ range, unit = 1, usual, says }, value) {
  * @returns {Record<string, string[]>}
  */
 export function lacks(draft, now, taken) {
-  const { halls, showings, zone } = draft;
+  const [{ halls, showings, zone }, policy] = [draft, policyOf(draft)];
   const [id, [opens, drains, closes]] = [idOf(draft), [draft.opens, draft.drains, draft.closes].map((time) => instant(time, zone))];
   const starts = showings.map((showing) => instant(showing.starts, zone));
   const found = {
@@ -170,7 +183,7 @@ export function lacks(draft, now, taken) {
       closes <= now && say("The end of the sale has passed", "판매 종료 시각이 이미 지났습니다"),
       draft.drains.local !== "" && !(opens < drains && drains < closes) && say("The line must close while the sale is on", "대기열 마감은 판매 중이어야 합니다"),
     ],
-    hall: [
+    hall: draft.isRoomOnly ? [] : [
       halls.length === 0 && say("It needs a hall", "상영관이 필요합니다"),
       ...halls.map(hallLack),
       (showings.length === 0 || starts.some(Number.isNaN)) && say("A showing needs its time", "회차의 시작 시각이 필요합니다"),
@@ -178,13 +191,24 @@ export function lacks(draft, now, taken) {
       starts.some((at) => at + draft.policy.sold_until_s * 1_000 <= Math.max(opens, now)) && say("A showing is over before the sale opens", "오픈 전에 판매가 끝나는 회차가 있습니다"),
     ],
     prices: halls.map(priceLack),
-    rules: [...mainRules(), ...furtherRules()].map((rule) => ruleLack(rule, draft.policy[rule.name])),
+    rules: [
+      ...allRules().filter(appliesTo(draft)).map((rule) => ruleLack(rule, policy[rule.name])),
+      ...policyFaults(policy), ...phaseFaults(laterPhases(draft), zone, now, closes),
+    ],
   };
   return Object.fromEntries(Object.entries(found).map(([step, texts]) => [step, texts.filter((text) => text !== false)]));
 }
 
 /** What can be published, but is rarely meant. @param {Draft} draft One that lacks nothing @param {boolean} hasShop */
-export function warnings({ halls, policy }, hasShop) {
+export function warnings({ halls, policy, phases, isRoomOnly }, hasShop) {
+  const unlimited = policy.max_per_source === null && [policy, ...phases].some(({ join }) => join === "anyone") && say(
+    "There is no limit per address, so one script can take any number of places.", "주소당 한도가 없어 매크로 하나가 대기표를 얼마든지 받을 수 있습니다.");
+  if (isRoomOnly) {
+    return [unlimited, !hasShop && say(
+      "No seats are sold here, and pages.continue_url is not set on the server. Publish only if your site is behind usher's gate or admits visitors itself.",
+      "여기서는 좌석을 팔지 않고, 서버에 pages.continue_url도 없습니다. 사이트가 usher 게이트 뒤에 있거나 직접 방문자를 입장시킬 때만 공개하세요."),
+    ].filter((text) => text !== false);
+  }
   const prices = halls.map((hall) => seatsOf(hall).map(({ amount }) => priceOf(amount, hall.currency)));
   const isPaid = policy.payment === "merchant";
   return [
@@ -194,13 +218,15 @@ export function warnings({ halls, policy }, hasShop) {
     isPaid && prices.some((ofHall) => !ofHall.some(Boolean)) && say("A hall has no prices, so the shop must know them.", "가격이 없는 상영관이 있습니다. 예매 사이트가 가격을 알고 있어야 합니다."),
     !isPaid && prices.flat().some((price) => price?.amount) && say(
       "Fans book without paying online. Collect the money at the venue.", "관객은 온라인 결제 없이 예매합니다. 요금은 현장에서 받으세요."),
+    unlimited,
     !policy.only_while_seats_last && say("People are called in even when no seats are left.", "좌석이 없어도 대기자를 입장시킵니다."),
     policy.sold_until_s > LATE_S && say("Showings stay on sale for more than an hour after they begin.", "시작하고 한 시간이 지난 회차도 판매합니다."),
   ].filter((text) => text !== false);
 }
 
 /** What schedules a draft that lacks nothing. @param {Draft} draft */
-export function bodyOf({ titles, poster, zone, opens, drains, closes, halls, showings, policy }) {
+export function bodyOf(draft) {
+  const { titles, poster, zone, opens, drains, closes, halls, showings } = draft;
   const at = (/** @type {Time} */ time) => new Date(instant(time, zone)).toISOString();
   const named = (/** @type {Titles} */ { en, ko }, otherwise = "") =>
     ({ title: en.trim() || ko.trim() || otherwise, ...(en.trim() && ko.trim() && { titles: { ko: ko.trim() } }) });
@@ -210,7 +236,8 @@ export function bodyOf({ titles, poster, zone, opens, drains, closes, halls, sho
   for (const { hall, starts } of showings) ids.push(unused(`${hall}-${starts.local.slice(5).replace(/[-:]/g, "").replace("T", "-")}`, ids));
   return {
     ...named(titles), poster: poster.trim() || undefined,
-    opens_at: at(opens), closes_at: at(closes), ...(drains.local && { drains_at: at(drains) }), policy,
+    opens_at: at(opens), closes_at: at(closes), ...(drains.local && { drains_at: at(drains) }),
+    policy: { ...policyOf(draft), phases: phasesOf(laterPhases(draft), zone) },
     plans: Object.fromEntries(halls.map(({ id, plan }) => [id, plan?.seating])),
     details: Object.fromEntries(halls.map((hall) => [hall.id, detailsOf(hall)])),
     showings: showings.map((one, i) => {
@@ -218,6 +245,7 @@ export function bodyOf({ titles, poster, zone, opens, drains, closes, halls, sho
       return {
         showing: ids[i], plan: one.hall, ...named(one.titles, nameOf(hall)), starts_at: at(one.starts), time_zone: zone,
         ends_at: one.ends.local ? at(one.ends) : undefined, venue: hall.venue?.trim() || undefined, region: hall.region?.trim() || undefined,
+        external_id: one.externalId?.trim() || undefined,
       };
     }),
   };

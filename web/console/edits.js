@@ -2,24 +2,27 @@
 // Fields that show what is so now until somebody types into them. Only what
 // was typed is sent, so that nobody undoes what a colleague changed meanwhile.
 
+import { externalIdLabel } from "./external-ids.js";
 import { field, html } from "./markup.js";
 import { say } from "./say.js";
 import { instants, wallClock } from "./venue-time.js";
 
-/** What each field showed last. @type {WeakMap<HTMLInputElement, unknown>} */
+/** What each field showed last, as JSON. @type {WeakMap<HTMLInputElement, string>} */
 const shown = new WeakMap();
 
 /**
  * A field's value as the service takes it; an empty one is null. Its `data-unit` says how many
  * seconds a number is, `data-values` what off and on are called, `data-zone` whose clock it shows.
+ * With `data-list`, it is a list of the names between its commas.
  * @param {HTMLInputElement} input @returns {any}
  */
-export function read({ type, checked, value, dataset: { unit = "1", values, zone = "UTC" } }) {
+export function read({ type, checked, value, dataset: { unit = "1", values, zone = "UTC", list } }) {
+  if (list !== undefined) return [...new Set(value.split(",").map((name) => name.trim()).filter(Boolean))];
   if (type === "checkbox") return values?.split(" ")[Number(checked)] ?? checked;
   if (value.trim() === "") return null;
   if (type === "number") return Math.round(Number(value) * Number(unit));
   if (type === "datetime-local") return instants(value, zone).map((ms) => new Date(ms).toISOString())[0] ?? null;
-  return value;
+  return value.trim();
 }
 
 /** @param {HTMLInputElement} input @param {any} value */
@@ -29,10 +32,10 @@ function write(input, value) {
   else if (value === null || value === undefined) input.value = "";
   else if (type === "number") input.value = String(Number((value / Number(unit)).toFixed(4)));
   else if (type === "datetime-local") input.value = wallClock(Date.parse(value), zone) + new Date(value).toISOString().slice(16, 19);
-  else input.value = value;
+  else input.value = Array.isArray(value) ? value.join(", ") : value;
 }
 
-const isTouched = (/** @type {HTMLInputElement} */ input) => shown.has(input) && read(input) !== shown.get(input);
+const isTouched = (/** @type {HTMLInputElement} */ input) => shown.has(input) && JSON.stringify(read(input)) !== shown.get(input);
 
 /** Shows the newest `values` in the fields of their names; what was typed stays.
  * @param {Element} form @param {Record<string, unknown>} values */
@@ -41,8 +44,8 @@ export function show(form, values) {
     if (!(input.name in values)) continue;
     const [touched, another] = [isTouched(input), /** @type {HTMLInputElement} */ (input.cloneNode())];
     write(another, values[input.name]);
-    shown.set(input, read(another));
-    if (!touched && read(input) !== shown.get(input)) write(input, values[input.name]);
+    shown.set(input, JSON.stringify(read(another)));
+    if (!touched && isTouched(input)) write(input, values[input.name]);
   }
 }
 
@@ -67,10 +70,11 @@ export function timeField(label, name, venue, required = true) {
   return made;
 }
 
-/** Where a showing takes place. */
+/** Where a showing takes place, and what the venue calls it. */
 export const venueFields = () => [
   field(say("Venue (optional)", "장소 (선택)"), html("input", { name: "venue", maxlength: 200 })),
   field(say("City or region (optional)", "지역 (선택)"), html("input", { name: "region", maxlength: 200 })),
+  field(externalIdLabel(), html("input", { name: "external_id", maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
 ];
 
 /** A field for the title, and one for each language that has its own.

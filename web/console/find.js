@@ -7,6 +7,7 @@ import { cameraOf } from "./door-camera.js";
 import { typeCounts } from "./fares.js";
 import { MOST, search, withoutCode } from "./find-search.js";
 import { acts, button, facts, form, html, redraw, story as timeline } from "./markup.js";
+import { removeTicket } from "./removals.js";
 import { language, moment, number, placeNames, say, sums, titled } from "./say.js";
 import { replaceCode, showTicket } from "./ticket-deeds.js";
 import en from "../languages/en.js";
@@ -18,23 +19,26 @@ import { story } from "../waiting-room/story.js";
  * @typedef {import("./find-search.js").Match} Match
  * @typedef {{refund: string, state: string, reason: string, amount: import("./say.js").Price | null, paid_at: string | null}} Refund
  * @typedef {{booking?: import("./booking-deeds.js").Booking, refunds: Refund[], unpaid: import("./booking-deeds.js").Hold[], types: string,
- *   history: import("../waiting-room/story.js").History | null}} Case
+ *   history: import("../waiting-room/story.js").History | null, isLive: boolean}} Case
  */
+
+const LIVE = ["lobby", "waiting", "away", "admitted", "inside"];
 
 /** @param {Shell} shell @param {Match} match @returns {Promise<Case>} */
 async function caseOf(shell, { ticket, booking, payment, reference }) {
   // All guests of the house have the one ticket.
   const isGuest = ticket === HOUSE;
-  const [{ bookings }, { refunds }, { holds }, history] = await Promise.all([
+  const [{ bookings }, { refunds }, { holds }, history, queued] = await Promise.all([
     shell.fresh("/bookings", { ticket, payment_reference: payment, reference }),
     shell.fresh("/refunds", { ticket, payment_reference: isGuest ? payment : null }),
     isGuest ? { holds: [] } : shell.fresh("/holds", { ticket, state: "live" }),
     isGuest ? null : shell.fresh(`/tickets/${ticket}/history`).catch(without),
+    isGuest ? null : shell.fresh(`/tickets/${ticket}`).catch(without),
   ]);
   const isMeant = (/** @type {{booking: string, state: string}} */ row) => (booking ? row.booking === booking : row.state === "booked");
   const meant = bookings.find(isMeant);
   return {
-    booking: meant, refunds: isGuest ? refunds.filter(isMeant) : refunds, history,
+    booking: meant, refunds: isGuest ? refunds.filter(isMeant) : refunds, history, isLive: LIVE.includes(queued?.state),
     unpaid: holds.filter((/** @type {Case["unpaid"][number]} */ hold) => hold.pay_by),
     types: meant ? typeCounts(await shell.ticketTypes(meant), meant.places) : "",
   };
@@ -57,21 +61,29 @@ function ofRefund({ zone }, { reason, amount, paid_at: paid }) {
     : say(`${sum} will be refunded.`, `${sum} 환불 예정입니다.`)}`;
 }
 
+/** Why an operator removed the queue ticket, if one did. @param {Case["history"]} history */
+function removalOf(history) {
+  const removal = /** @type {{reason?: string} | undefined} */ (history?.events.find(({ event }) => event === "TicketsRemoved"));
+  return removal && say(`Removed from the queue by an operator: ${removal.reason}`, `운영자가 대기열에서 제외했습니다: ${removal.reason}`);
+}
+
 /** The answer in a sentence, and what to tell them. @param {Shell} shell @param {Case} found @param {string | undefined} lastly */
-function verdict(shell, { booking, refunds, unpaid }, lastly) {
-  const money = [
+function verdict(shell, { booking, refunds, unpaid, history }, lastly) {
+  const removal = removalOf(history);
+  const notes = [
+    ...(removal ? [removal] : []),
     ...unpaid.map(({ places, pay_by: payBy }) => `${placeNames(places)}: ${awaitedUntil(payBy ?? "", shell.zone)}.`),
     ...refunds.map((refund) => ofRefund(shell, refund)),
   ];
   const showing = shell.showings.find((one) => one.showing === booking?.showing);
   if (booking?.state !== "booked" || !showing) {
-    return { says: money[0] ?? say("Nothing is booked.", "예매한 좌석이 없습니다."), tell: money.join(" ") || lastly };
+    return { says: notes[0] ?? say("Nothing is booked.", "예매한 좌석이 없습니다."), tell: notes.join(" ") || lastly };
   }
   const [name, seats] = [referenceOf(booking), placeNames(booking.places)];
   const where = `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`;
   const tell = say(`Your seats are ${seats}, for ${where}. At the door, show your ticket or say ${name}.`,
     `${where}, ${seats} 좌석입니다. 입구에서 티켓이나 예매 번호(${name})를 보여 주세요.`);
-  return { says: say(`${name} is booked: ${seats}.`, `${name} 예매가 확인됩니다: ${seats}.`), tell: [tell, ...money].join(" ") };
+  return { says: say(`${name} is booked: ${seats}.`, `${name} 예매가 확인됩니다: ${seats}.`), tell: [tell, ...notes].join(" ") };
 }
 
 /** @param {Shell} shell @param {Case} found */
@@ -105,7 +117,10 @@ function pages(shell, match, found) {
   const words = /** @type {import("../waiting-room/story.js").Words} */ (language() === "ko" ? ko.story : en.story);
   const { told = [], end = null } = history ? story(history, language(), words, shell.zone) : {};
   const { says, tell } = verdict(shell, found, end ?? told.at(-1)?.says);
-  const may = deeds(shell, found);
+  const mayRemove = found.isLive && shell.may("manage");
+  const may = [...deeds(shell, found), mayRemove && button(say("Remove from the queue…", "대기열에서 제외…"),
+    () => removeTicket(shell, match.ticket), { name: "remove", "data-for": match.ticket })].filter(Boolean);
+  const waitlisted = history?.events.findLast(({ event }) => event === "VisitorWaitlisted");
   const source = match.ticket === HOUSE ? say("Staff booked this.", "직원이 예매했습니다.")
     : history ? say("As their own page tells it:", "방문자의 화면에는 이렇게 나옵니다.")
       : say("Their history cannot be read now.", "지금은 이력을 읽을 수 없습니다.");
@@ -120,6 +135,7 @@ function pages(shell, match, found) {
         [say("Price", "금액"), sums([booking?.amount])],
         [say("At the door", "입장"), booking && arrivalOf(booking, shell.zone)],
         [say("Number", "대기 번호"), history?.number && number(history.number)],
+        [say("Joined the waitlist", "취소표 대기 신청"), waitlisted && moment(waitlisted.at, shell.zone)],
         [say("Queue ticket", "대기표"), match.ticket !== HOUSE && html("code", {}, match.ticket)],
       ]),
       html("p", { class: "soft" },

@@ -13,7 +13,8 @@ import { clock, counted, people, say, when } from "./say.js";
 const BY_HAND = 10;
 
 /** How far the evening is. @param {Shell} shell */
-function progress({ status, watch, zone }) {
+function progress({ status, watch, zone, showings }) {
+  const hasSeats = showings.length > 0;
   const { free, booked } = watch.sales?.total ?? status.seats;
   const [opens, left, sold] = [when(status.opens_at, zone), counted(free, "seat", "석"), counted(booked, "seat", "석")];
   const [lobby, waiting] = [people(status.lobby), people(status.waiting)];
@@ -22,8 +23,11 @@ function progress({ status, watch, zone }) {
     case "scheduled": return say(`Tickets open ${opens}; ${lobby} in the lobby.`, `${opens}에 오픈합니다. 대기실에 ${lobby}이 있습니다.`);
     case "drawing": return say("The order is being drawn.", "순서를 추첨하고 있습니다.");
     case "draining": return say(`The line is closed, with ${waiting} in it.`, `대기열을 마감했습니다. ${waiting}이 남았습니다.`);
-    case "closed": return say(`The sale is over, with ${sold} sold.`, `판매가 끝났습니다. ${sold}이 팔렸습니다.`);
+    case "closed":
+      if (!hasSeats) return say("The waiting room is closed.", "대기실이 종료되었습니다.");
+      return say(`The sale is over, with ${sold} sold.`, `판매가 끝났습니다. ${sold}이 팔렸습니다.`);
     default:
+      if (!hasSeats) return say(`${waiting} in line.`, `${waiting}이 기다립니다.`);
       if (status.sold_out) return say("Sold out.", "매진되었습니다.");
       if (!gone) return say(`${left} left.`, `${left} 남았습니다.`);
       return say(`${left} left; at this pace gone at about ${gone}.`, `${left} 남았고, 이 속도면 ${gone}쯤 매진됩니다.`);
@@ -47,7 +51,7 @@ function quiet(shell) {
   const isUnsure = !watch.receivers || watch.instances.length === 0 || watch.instances.some(({ unwell }) => unwell.length > 0);
   if (isUnsure) return { name: "unwell", says: say("A part of the service does not answer.", "서비스 일부가 응답하지 않습니다."), more: progress(shell) };
   // A shop with a frontend of its own needs no address here, and shows itself by its first booking.
-  if (status.rules.payment === "merchant" && !hasShop() && watch.sales?.total.sold === 0) {
+  if (shell.showings.length > 0 && status.rules.payment === "merchant" && !hasShop() && watch.sales?.total.sold === 0) {
     return {
       name: "unpayable", says: say("Fans cannot pay on usher's pages.", "usher 페이지에서는 관객이 결제할 수 없습니다."),
       more: say("Set pages.payment_url, or turn the shop off in Rules.", "pages.payment_url을 설정하거나 규칙에서 예매 사이트 결제를 끄세요."),
@@ -94,6 +98,8 @@ function deedFor(name, shell) {
     case "stuck": return managing(say(`Let ${count} in now`, `${count}명 입장시키기`), () => admit(shell, count));
     case "sold-out": return managing(say("Tell them…", "안내 보내기…"), () => message(shell));
     case "paused": return managing(say("Let people in again", "다시 입장시키기"), () => resume(shell));
+    case "concentrated": case "one-source":
+      return shell.screen !== "sources" && html("a", { class: "button", href: shell.link("sources") }, say("See the sources", "접속지 보기"));
     case "silent": case "refused":
       return shell.screen !== "webhooks" && html("a", { class: "button", href: shell.link("webhooks") }, say("See why", "이유 보기"));
     default: return null;

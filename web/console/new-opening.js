@@ -3,17 +3,20 @@
 // it is a draft in this browser, and uses up no id.
 
 import { priceOf } from "./amounts.js";
-import { blank, bodyOf, completed, idOf, instant, lacks, nameOf, seatsOf, titleOf, warnings } from "./draft.js";
+import { blank, bodyOf, completed, idOf, lacks, nameOf, seatsOf, titleOf, warnings } from "./draft.js";
 import { choice, input, timeField, titleFields } from "./draft-fields.js";
 import { hallsStep } from "./draft-halls.js";
 import { pricesStep } from "./draft-prices.js";
 import { rehearsalStep, verdictOf } from "./draft-rehearsal.js";
+import { rulesStep } from "./draft-rules.js";
+import { acceptsDuplicates, duplicateWarnings } from "./external-ids.js";
 import { discard, keep, kept } from "./kept.js";
 import { hasShop, pageOf, showFansLink } from "./links.js";
 import { button, field, form, html, redraw, story } from "./markup.js";
+import { phaseText } from "./phases.js";
 import { ask } from "./question.js";
-import { furtherRules, mainRules } from "./rule-meanings.js";
 import { counted, moment, say, sums, titled } from "./say.js";
+import { instant } from "./venue-time.js";
 import { uuid } from "../shared/digest.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
@@ -78,29 +81,9 @@ function whenStep(work) {
   ];
 }
 
-/** @param {Work} work */
-function rulesStep({ draft: { policy }, changed }) {
-  const line = (/** @type {import("./rule-meanings.js").Rule} */ { name, says, means, range, unit = 1, values }) => {
-    const [off, on] = values ?? [false, true];
-    const control = html("input", range
-      ? { name, type: "number", min: range[0], max: range[1], value: policy[name] === null ? "" : policy[name] / unit }
-      : { name, type: "checkbox", checked: policy[name] === on });
-    control.addEventListener("input", () => {
-      if (range) policy[name] = control.value === "" ? null : control.valueAsNumber * unit;
-      else policy[name] = control.checked ? on : off;
-      changed();
-    });
-    return html("li", {}, html("label", {}, control, html("span", {}, says)), html("small", {}, means));
-  };
-  return [
-    html("h2", {}, say("Who may buy, and how?", "누가, 어떻게 살 수 있나요?")),
-    html("ul", { class: "rules" }, mainRules().map(line)),
-    html("details", {}, html("summary", {}, say("More rules", "그 밖의 규칙")), html("ul", { class: "rules" }, furtherRules().map(line))),
-  ];
-}
-
 /** The seats of all showings, and what they cost together. @param {Draft} draft */
-function worth({ halls, showings }) {
+function worth({ halls, showings, isRoomOnly }) {
+  if (isRoomOnly) return say("a waiting room without seats", "좌석 없는 대기실");
   const prices = showings.flatMap((showing) => halls.filter(({ id }) => id === showing.hall))
     .flatMap((hall) => seatsOf(hall).map(({ amount }) => priceOf(amount, hall.currency)));
   const sum = sums(prices);
@@ -113,20 +96,27 @@ function publishStep({ draft, shell }) {
   const ahead = [
     [body.opens_at, say("The order is drawn, and the sale begins.", "순서를 추첨하고 판매를 시작합니다.")],
     [body.closes_at, say("The sale ends.", "판매가 끝납니다.")],
+    ...body.policy.phases.map((phase) => [phase.starts_at, phaseText(phase)]),
     ...body.showings.map((showing) => [showing.starts_at, titled(showing)]),
   ].sort(([a], [b]) => a.localeCompare(b));
   const doubts = warnings(draft, hasShop());
+  const warned = html("div", { class: "warnings", "aria-live": "polite" });
+  const warn = (/** @type {string[]} */ texts) => {
+    warned.hidden = texts.length === 0;
+    redraw(warned, html("h3", { class: "alarm" }, say("Check before you publish", "공개 전에 확인하세요")), html("ul", {}, texts.map((text) => html("li", {}, text))));
+  };
+  warn(doubts);
+  void duplicateWarnings(shell.desk, idOf(draft), body.showings).then((duplicates) => warn([...doubts, ...duplicates]));
   async function publish() {
-    const isSure = draft.policy.payment !== "merchant" || hasShop() || await ask({
+    const isSure = draft.isRoomOnly || draft.policy.payment !== "merchant" || hasShop() || await ask({
       title: say("Publish a sale in which fans cannot pay?", "결제할 수 없는 상태로 공개할까요?"), lines: doubts, danger: true,
       no: say("Not yet", "아직 아니요"), yes: say("Publish anyway", "그래도 공개"),
     });
-    if (isSure) await schedule(shell, idOf(draft), body, draft);
+    if (isSure && await acceptsDuplicates(shell.desk, idOf(draft), body.showings)) await schedule(shell, idOf(draft), body, draft);
   }
   return [
     html("h2", {}, say("Ready: ", "준비되었습니다: "), worth(draft)),
-    doubts.length > 0 && html("div", { class: "warnings" }, html("h3", { class: "alarm" }, say("Check before you publish", "공개 전에 확인하세요")),
-      html("ul", {}, doubts.map((text) => html("li", {}, text)))),
+    warned,
     story([
       [say("at once", "공개 즉시"), say("It is in the public list, and the lobby is open.", "예매 목록에 나타나고 대기실이 열립니다.")],
       ...ahead.map(([at, text]) => [moment(at, draft.zone), text]),
@@ -145,11 +135,12 @@ function publishStep({ draft, shell }) {
 const stepsOf = (draft) => [
   { step: "what", title: say("What", "무엇을"), show: whatStep, sum: () => titleOf(draft.titles) },
   { step: "when", title: say("When", "언제"), show: whenStep, sum: () => `${moment(instant(draft.opens, draft.zone), draft.zone)}, ${draft.zone}` },
-  { step: "hall", title: say("Where", "어디서"), show: hallsStep, sum: () => draft.halls.map(nameOf).join("; ") },
+  { step: "hall", title: say("Where", "어디서"), show: hallsStep, sum: () => draft.halls.map(nameOf).join("; ") || say("on another site", "다른 사이트") },
   { step: "prices", title: say("Prices", "가격"), show: pricesStep, sum: () => worth(draft) },
   { step: "rules", title: say("Rules", "규칙"), show: rulesStep,
-    sum: () => say(`${draft.policy.capacity} at once, up to ${draft.policy.max_seats} each`, `한 번에 ${draft.policy.capacity}명, 1인 ${draft.policy.max_seats}석`) },
-  { step: "check", title: say("Check", "점검"), show: rehearsalStep, sum: () => verdictOf(draft.rehearsal), needsAll: true },
+    sum: () => say(`${draft.policy.capacity} at once`, `한 번에 ${draft.policy.capacity}명`)
+      + (draft.isRoomOnly ? "" : say(`, up to ${draft.policy.max_seats} each`, `, 1인 ${draft.policy.max_seats}석`)) },
+  { step: "check", title: say("Check", "점검"), show: rehearsalStep, sum: () => (draft.isRoomOnly ? "–" : verdictOf(draft.rehearsal)), needsAll: true },
   { step: "publish", title: say("Publish", "공개"), show: publishStep, sum: () => say("a draft in this browser", "이 브라우저에 저장된 초안"), needsAll: true },
 ];
 

@@ -31,6 +31,8 @@ const KOREAN = {
   "unknown-refund": "없는 환불 건입니다.",
   "unknown-seats": "없는 좌석입니다.",
   "unknown-showing": "없는 회차입니다.",
+  "unknown-source": "없는 접속지입니다.",
+  "unknown-ticket": "없는 대기표입니다.",
   "wrong-state": "지금 판매 상태에서는 할 수 없습니다.",
 };
 
@@ -41,6 +43,8 @@ const INVALID = {
   ends_at: "종료 시각은 시작 시각보다 늦어야 합니다.",
   format: "이 목록은 엑셀 파일로 저장할 수 없습니다. CSV로 저장하세요.",
   opens_at: "오픈 시각이 올바르지 않습니다.",
+  "policy.join": "회원만 참여하게 하려면 서버에 claims.issuers 설정이 필요합니다.",
+  "policy.phases": "회원 전용 단계를 쓰려면 서버에 claims.issuers 설정이 필요합니다.",
   poster: "포스터는 https://로 시작하는 이미지 주소여야 합니다.",
 };
 

@@ -2,10 +2,13 @@
 // What an operator changes in an opening that is published: rules, times, halls and showings.
 
 import { whoDidWhat } from "./acts.js";
-import { patchOf, read, show, timeField, titleFields, titlesOf, venueFields } from "./edits.js";
+import { changes, patchOf, read, show, timeField, titleFields, titlesOf, venueFields } from "./edits.js";
+import { acceptsDuplicates } from "./external-ids.js";
 import { field, form, html, redraw } from "./markup.js";
+import { phasesForm, phasesTitle } from "./phases-editor.js";
 import { planFiles } from "./plan-files.js";
-import { furtherRules, mainRules } from "./rule-meanings.js";
+import { disableInactive, policyFaults, policyPatch } from "./policy.js";
+import { allRules } from "./rule-meanings.js";
 import { admit } from "./sale-deeds.js";
 import { number, say } from "./say.js";
 
@@ -18,27 +21,32 @@ const ID = { required: true, pattern: "[a-z0-9][a-z0-9\\-]{0,63}", spellcheck: "
 /** @param {string} title @param {Node} content */
 const folded = (title, content) => html("details", {}, html("summary", {}, title), content);
 
-/** Sends what was typed into a form. @param {Shell} shell @param {string} path */
-const patching = (shell, path) => (/** @type {HTMLFormElement} */ typed) => {
-  const patch = patchOf(typed, shell.status);
+/** @param {Shell} shell @param {string} path @param {object} patch */
+function sendPatch(shell, path, patch) {
   if (Object.keys(patch).length === 0) return shell.tell(say("Nothing was changed.", "변경된 내용이 없습니다."), true);
   return shell.send(say("It is changed.", "변경했습니다."), "PATCH", path, patch);
-};
+}
 
 /** The service has the bounds: a rule that was set in seconds may be a part of a minute.
  * @param {import("./rule-meanings.js").Rule} rule */
-function ruleLine({ name, usual, says, means, range, unit, values }) {
-  const kind = range ? { type: "number", step: unit ? "any" : 1, required: usual !== null } : { type: "checkbox" };
+function ruleLine({ name, usual, says, means, range, unit, values, isList }) {
+  const kind = range ? { type: "number", step: unit ? "any" : 1, required: usual !== null }
+    : isList ? { "data-list": true, autocapitalize: "none" } : { type: "checkbox" };
   const input = html("input", { name, ...kind, "data-unit": unit, "data-values": values?.join(" ") });
   return html("li", {}, html("label", {}, input, " ", html("span", {}, says)), html("small", {}, means));
 }
 
-/** @param {Shell} shell */
-function policyForm(shell) {
-  const rules = [...mainRules(), ...furtherRules()];
+/** @param {Shell} shell @param {() => import("./policy.js").Policy} current */
+function policyForm(shell, current) {
+  const rules = allRules();
+  const send = (/** @type {HTMLFormElement} */ typed) => {
+    const patch = policyPatch(current(), changes(typed));
+    const [fault] = policyFaults({ ...current(), ...patch });
+    return fault ? shell.tell(fault, true) : sendPatch(shell, "/policy", patch);
+  };
   const list = (/** @type {boolean} */ often) =>
     html("ul", { class: "rules" }, rules.filter(({ name }) => OFTEN_CHANGED.includes(name) === often).map(ruleLine));
-  return form({ id: "policy" }, patching(shell, "/policy"), list(true), folded(say("All rules", "모든 규칙"), list(false)),
+  return form({ id: "policy" }, send, list(true), folded(say("All rules", "모든 규칙"), list(false)),
     html("button", { class: "main" }, say("Change the rules", "규칙 변경")));
 }
 
@@ -50,7 +58,7 @@ function admitForm(shell) {
 }
 
 /** @param {Shell} shell */
-const timesForm = (shell) => form({ id: "times", class: "fields" }, patching(shell, ""), titleFields(shell.status),
+const timesForm = (shell) => form({ id: "times", class: "fields" }, (typed) => sendPatch(shell, "", patchOf(typed, shell.status)), titleFields(shell.status),
   field(say("The poster's address (optional)", "포스터 이미지 주소 (선택)"), html("input", { name: "poster", type: "url", placeholder: "https://" }), "wide"),
   timeField(say("Tickets open", "티켓 오픈"), "opens_at", shell.zone),
   timeField(say("The line closes, if earlier", "대기열 마감, 비우면 종료 때"), "drains_at", shell.zone, false),
@@ -60,8 +68,9 @@ const timesForm = (shell) => form({ id: "times", class: "fields" }, patching(she
 function showingForm(shell, plan) {
   const [id, title] = [html("input", { name: "showing", ...ID }), html("input", { name: "title", required: true, maxlength: 200 })];
   const add = async (/** @type {HTMLFormElement} */ typed) => {
-    const details = Object.fromEntries(["starts_at", "ends_at", "venue", "region"].map((name) => [name, read(typed[name])]));
+    const details = Object.fromEntries(["starts_at", "ends_at", "venue", "region", "external_id"].map((name) => [name, read(typed[name])]));
     const body = { title: title.value, ...details, time_zone: shell.zone, plan: plan.value };
+    if (!await acceptsDuplicates(shell.desk, shell.opening, [{ ...body, showing: id.value, starts_at: details.starts_at }])) return;
     if (await shell.send(say("The showing is added.", "회차를 추가했습니다."), "PUT", `/showings/${id.value}`, body)) typed.reset();
   };
   return form({ id: "showing", class: "fields" }, add,
@@ -105,22 +114,29 @@ function beaconForm(shell, { source, round }) {
 /** @type {import("./screens.js").Mount} */
 export async function mount(section, shell) {
   const [{ beacon }, { policy: first }] = await Promise.all([shell.fresh("/draw"), shell.fresh("/policy")]);
-  const [title, policy, times, acts] = [html("h2"), policyForm(shell), timesForm(shell), html("div", { id: "acts" })];
+  const current = () => shell.watch.policy ?? first;
+  const [title, policy, phases, times] = [html("h2"), policyForm(shell, current), phasesForm(shell), timesForm(shell)];
+  const acts = html("div", { id: "acts" });
+  const followPolicy = () => disableInactive(policy, { ...current(), ...changes(policy) });
+  policy.addEventListener("input", followPolicy);
   const plan = html("input", { name: "plan", list: "plans", ...ID });
   const reason = html("input", { id: "reason", maxlength: 300, oninput: ({ target }) => { shell.reason = target.value; } });
   const round = beacon && folded(say("Bring the draw's round", "추첨 난수 전달"), beaconForm(shell, beacon));
   section.append(
-    html("div", {}, title, policy, admitForm(shell), folded(say("Title, poster and times", "제목, 포스터, 시간"), times),
+    html("div", {}, title, policy, admitForm(shell), folded(phasesTitle(), phases.node),
+      folded(say("Title, poster and times", "제목, 포스터, 시간"), times),
       folded(say("Add a hall's plan", "좌석 배치도 추가"), planForm(shell, plan)),
       folded(say("Add a showing", "회차 추가"), showingForm(shell, plan)), round),
     html("div", {}, field(say("Reason for your next action, for the log (optional)", "다음 조치의 사유, 기록에 남습니다 (선택)"),
       reason, "wide"), acts));
   return {
     refresh() {
-      const { status, watch } = shell;
+      const { status } = shell;
       const [taken, capacity] = [status.admitted + status.inside, status.rate.capacity].map(number);
       redraw(title, say(`${taken} of ${capacity} places inside are taken`, `정원 ${capacity}명 중 ${taken}명이 입장 중입니다`));
-      show(policy, watch.policy ?? first);
+      show(policy, current());
+      followPolicy();
+      phases.show(current().phases);
       show(times, { poster: null, ...status, ...titlesOf(status) });
       if (reason.value !== shell.reason) reason.value = shell.reason;
       if (round) round.hidden = !["scheduled", "drawing"].includes(status.state);

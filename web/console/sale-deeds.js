@@ -77,7 +77,7 @@ export async function close(shell) {
       : say("End the sale?", "판매를 끝낼까요?"),
     lines: [
       which(shell),
-      say(`${unsold} will stay unsold, at the box office too.`, `남은 ${unsold}은 매표소에서도 팔 수 없습니다.`),
+      free > 0 && say(`Only the box office can still sell the remaining ${unsold}.`, `남은 ${unsold}은 매표소에서만 팔 수 있습니다.`),
       held > 0 && say(`Who is inside can still pay for the ${kept} that they hold.`,
         `안에 있는 분은 잡아 둔 ${kept}을 계속 결제할 수 있습니다.`),
       say("This can't be undone. A pause can.", "되돌릴 수 없습니다. 입장 일시 중지는 되돌릴 수 있습니다."),

@@ -26,6 +26,7 @@ export const SCREENS = new Map(Object.entries(/** @type {Record<string, Screen>}
   report: { name: ["Report", "보고서"], right: "see", load: () => import("./report.js"), hides: "dock" },
   rules: { name: ["Rules", "규칙"], right: "manage", load: () => import("./rules.js") },
   keys: { name: ["Keys", "권한"], right: "see", load: () => import("./keys.js"), anyOpening: true },
+  sources: { name: ["Sources", "접속지"], right: "see", load: () => import("./sources.js") },
   change: { name: ["Change a showing", "회차 변경"], right: "manage", load: () => import("./change.js"), unlisted: true },
   "new-opening": {
     name: ["Make a new opening", "새 티켓 오픈 만들기"], right: "manage", load: () => import("./new-opening.js"),

@@ -19,14 +19,21 @@ import { showTicket } from "./ticket-deeds.js";
  *   told: Told | null, move: (booking: Booking) => void}} Panel
  */
 
+/** Only the timer of `return_within_s` blocks seats without a key. @param {Step} [step] */
+const isWithheld = (step) => step?.event === "SeatsBlocked" && !step.by;
+const withheld = () => say("Returned, on sale again soon", "취소표, 판매 대기");
+
 /** @param {Step} step */
-function sentence({ event, state }) {
+function sentence(step) {
+  const { event, state } = step;
+  if (isWithheld(step)) return withheld();
   if (event === "BookingMoved") {
     return state === "booked" ? say("A booking was moved here", "예매가 이 좌석으로 옮겨짐")
       : say("Its booking was moved away", "예매가 다른 좌석으로 옮겨짐");
   }
   if (state !== "free") return looks()[state];
   if (event === "BookingCancelled") return say("Its booking was cancelled", "예매 취소");
+  if (event === "TicketsRemoved") return say("Its holder was removed from the queue", "선점한 방문자가 대기열에서 제외됨");
   if (event === "HoldsExpired") return say("Not booked in time", "시간 안에 예매되지 않음");
   return ["SeatsUnblocked", "HouseSeatsReleased"].includes(event) ? say("Put on sale", "판매 시작") : say("Released", "선점 해제");
 }
@@ -35,7 +42,7 @@ function sentence({ event, state }) {
 const visitor = ({ shell }, ticket) => html("a", { href: shell.link("find", { q: ticket }) }, say("a visitor", "방문자"));
 
 /** @param {Panel} panel @param {Told} told */
-function whose(panel, { booking, hold: held, reason, sold_from: from }) {
+function whose(panel, { booking, hold: held, reason, sold_from: from, history }) {
   const { shell, hall, prices } = panel;
   if (booking) {
     return facts([
@@ -46,6 +53,10 @@ function whose(panel, { booking, hold: held, reason, sold_from: from }) {
       [say("Price", "금액"), sums([booking.amount])],
       [say("At the door", "입장"), arrivalOf(booking, shell.zone)],
     ]);
+  }
+  if (isWithheld(history.at(-1))) {
+    return html("p", {}, say("This seat came back during the sale. It goes on sale by itself after a random delay, so that nobody can hand it to a partner.",
+      "판매 중에 돌아온 좌석입니다. 특정인에게 넘겨주지 못하도록 무작위 시간이 지난 뒤 자동으로 판매됩니다."));
   }
   return facts(held ? [
     [say("Held by", "선점"), held.ticket === HOUSE ? say("staff", "직원") : visitor(panel, held.ticket)],
@@ -82,12 +93,12 @@ function deeds(panel) {
       deed("release", say("Release seats", "선점 해제"), () => release(panel, held.hold)),
     ];
   }
-  const sells = all("free", "house") && shell.status.state !== "closed";
+  const sells = all("free", "house");
   return [
     sells && deed("book", say("Book for somebody…", "손님을 위해 예매…"), () => book(panel)),
     sells && deed("hold", say("Hold for a while", "잠시 잡아 두기"), () => hold(panel)),
     all("blocked", "house") && deed("free", say("Put on sale", "판매로 전환"), () => free(panel)),
-    all("free", "house") && deed("block", say("Block, with a reason…", "판매 중지 (사유 입력)…"), () => block(panel)),
+    sells && deed("block", say("Block, with a reason…", "판매 중지 (사유 입력)…"), () => block(panel)),
   ].filter(Boolean);
 }
 
@@ -100,13 +111,13 @@ export function seatPanel(panel) {
   const history = seats.length === 1 && told ? told.history : [];
   return [
     html("header", {}, html("h2", { class: namesOf(seats).length > 4 && "long" }, namesOf(seats)), html("p", {},
-      html("b", {}, each(seats.map((seat) => looks()[look(seat)]))), html("br"),
+      html("b", {}, isWithheld(history.at(-1)) ? withheld() : each(seats.map((seat) => looks()[look(seat)]))), html("br"),
       each([...seats.map(({ category }) => categoryOf(hall, category)), !told?.booking && !told?.hold && totalOf(prices, seats)]))),
     html("div", {}, told && whose(panel, told)),
     html("div", {}, may.length > 0 && [html("h3", {}, say("You may", "할 수 있는 일")), acts(may)]),
     html("div", {}, history.length > 0 && [html("h3", {}, say("History", "좌석 이력")), story(history.map((step) => {
       const who = step.by ?? (step.ticket && step.ticket !== HOUSE && visitor(panel, step.ticket));
-      return [when(step.at, shell.zone), [sentence(step), step.reason && `: ${step.reason}`, who && [" (", who, ")"]]];
+      return [when(step.at, shell.zone), [sentence(step), step.reason && !isWithheld(step) && `: ${step.reason}`, who && [" (", who, ")"]]];
     }))]),
   ];
 }

@@ -223,8 +223,10 @@ export class Shell {
 
   // --- the chosen opening ------------------------------------------------------
 
-  /** @param {string} path @param {Asked} asked */
-  #url(path, asked) { return `/v1/openings/${encodeURIComponent(this.opening)}${path}${query(asked)}`; }
+  /** @param {string} path May have a query of its own @param {Asked} asked */
+  #url(path, asked) {
+    return `/v1/openings/${encodeURIComponent(this.opening)}${path}${query(asked).replace("?", path.includes("?") ? "&" : "?")}`;
+  }
 
   /** @param {string} path @param {Asked} [asked] */
   read(path, asked = {}) { return this.desk.read(this.#url(path, asked)); }

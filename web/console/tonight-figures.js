@@ -75,6 +75,6 @@ export function figures(shell) {
     ])),
     part("flow", say("Flow a minute", "분당 흐름"), flow(shell)),
     part("views", say("How far the views are", "조회 화면의 지연"), views(shell)),
-    part("sales", say("By showing and category", "회차별·등급별 판매"), sales(shell)),
+    shell.showings.length > 0 && part("sales", say("By showing and category", "회차별·등급별 판매"), sales(shell)),
   ];
 }

@@ -2,10 +2,9 @@
 // Is all well, and how far are we?
 
 import { OLD_MS, ageOf, alarmOf, isSilent } from "./alarms.js";
-import { ceiling, curve } from "./chart.js";
-import { across } from "./dock.js";
+import { ceiling, curve, fitted } from "./chart.js";
 import { facts, html, redraw } from "./markup.js";
-import { clock, number, say, sums } from "./say.js";
+import { number, say, sums, when } from "./say.js";
 import { figures } from "./tonight-figures.js";
 import { halls } from "./tonight-halls.js";
 import { draw } from "../seats/element.js";
@@ -27,11 +26,15 @@ function chain(shell, { free, held, booked, bookings, revenue, house_booked: byS
   const of = (/** @type {number} */ all) => `${say("of", "/")} ${number(all)}`;
   const [letIn, each, pace] = [watch.flow.points.at(-1)?.out ?? 0, booked / bookings, watch.pace.perMinute].map(rough);
   const places = of(status.rate.capacity);
-  return [
+  const queue = [
     link("line", say("In line", "대기"), number(status.lobby + status.waiting)),
     flow(say(`${letIn} a minute`, `분당 ${letIn}명`), alarm === "stuck" || alarm === "proxy"),
     link("inside", say("Inside", "입장 중"), number(status.admitted + status.inside),
       shell.may("manage") ? html("a", { href: shell.link("rules") }, places) : places),
+  ];
+  if (shell.showings.length === 0) return queue;
+  return [
+    ...queue,
     flow(bookings > 0 && say(`${each} a booking`, `건당 ${each}석`)),
     link("held", say("Held", "선택·결제 중"), number(held)),
     flow(watch.pace.perMinute > 0 && say(`${pace} a minute`, `분당 ${pace}석`)),
@@ -75,15 +78,15 @@ function health(shell) {
 function charts(shell, { free, held, booked }) {
   const { status, watch: { line, sold, pace: { goneAt } } } = shell;
   const [now, all] = [shell.now(), free + held + booked];
-  const since = clock(line[0]?.[0] ?? now, shell.zone);
-  const names = say([`People in line, since ${since}`, "Seats sold"], [`대기 인원, ${since}부터`, "판매 좌석"]);
+  const soFar = [[sold[0]?.[0] ?? Math.min(Date.parse(status.opens_at), now), 0], ...sold.filter(([at]) => at < now), [now, booked]];
+  const [lineSince, soldSince] = [line[0]?.[0] ?? now, soFar[0][0]].map((at) => when(at, shell.zone));
+  const names = say([`People in line, since ${lineSince}`, `Seats sold, since ${soldSince}`], [`대기 인원, ${lineSince}부터`, `판매 좌석, ${soldSince}부터`]);
   const [waiting, selling] = names.map((name) => draw("svg", { role: "img", "aria-label": name }));
-  const placed = (/** @type {number[][]} */ points) => points.map(([at, value]) => [across(status, Math.min(at, now)), value]);
-  curve(waiting, ceiling(Math.max(0, ...line.map(([, count]) => count))), 100, placed(line));
-  const soFar = placed([[sold[0]?.[0] ?? Date.parse(status.opens_at), 0], ...sold, [now, booked]]);
-  curve(selling, Math.max(all, ...sold.map(([, count]) => count)), 100, soFar, goneAt
-    ? [...soFar.slice(-1), [across(status, goneAt), all]] : []);
-  return [html("ul", {}, names.map((name) => html("li", {}, name))), html("div", {}, waiting, selling), health(shell)];
+  curve(waiting, ceiling(Math.max(0, ...line.map(([, count]) => count))), 100, fitted(line).past);
+  const { past, ahead } = fitted(soFar, goneAt ? [goneAt, all] : null);
+  curve(selling, Math.max(all, ...sold.map(([, count]) => count)), 100, past, ahead);
+  const count = shell.showings.length > 0 ? 2 : 1;
+  return [html("ul", {}, names.slice(0, count).map((name) => html("li", {}, name))), html("div", {}, [waiting, selling].slice(0, count)), health(shell)];
 }
 
 /** @type {import("./screens.js").Mount} */

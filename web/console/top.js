@@ -58,7 +58,7 @@ export function showTop(shell) {
   const listed = [...SCREENS].filter(([, { right, unlisted }]) => shell.may(right) && !unlisted);
   byId("screens").setAttribute("aria-label", say("Screens", "화면"));
   redraw(byId("screens"), listed.length > 1 && listed.map(([screen, { name }], at) => html("a", {
-    href: shell.link(screen), accesskey: at + 1, "data-screen": screen, "aria-current": screen === shell.screen && "page",
+    href: shell.link(screen), accesskey: (at + 1) % 10, "data-screen": screen, "aria-current": screen === shell.screen && "page",
   }, say(...name))));
   const wall = byId("wall");
   wall.hidden = !shell.may("see");

@@ -1,6 +1,8 @@
 // @ts-check
 // Times as the clock of a venue shows them, wherever the browser is.
 
+/** @typedef {{local: string, later?: boolean}} Time On the venue's clock; `later` says which, where it shows that twice */
+
 const DAY_MS = 86_400_000;
 
 /** What the clock there shows, as a field of the type `datetime-local` has it.
@@ -32,4 +34,17 @@ export function instants(local, zone) {
   if (Number.isNaN(asUtc)) return [];
   const offsets = new Set([ahead(asUtc - DAY_MS, zone), ahead(asUtc + DAY_MS, zone)]);
   return [...offsets].filter((offset) => Number.isFinite(offset) && ahead(asUtc - offset, zone) === offset).map((offset) => asUtc - offset);
+}
+
+/** NaN where there is no such time, or it is not said which of two. @param {Time} time @param {string} zone */
+export function instant({ local, later }, zone) {
+  const found = instants(local, zone);
+  return found[found.length > 1 ? Number(later) : 0] ?? NaN;
+}
+
+/** To the minute. @param {number} ms @param {string} zone @returns {Time} */
+export function timeOf(ms, zone) {
+  const local = wallClock(ms, zone);
+  const [, second] = instants(local, zone);
+  return second === undefined ? { local } : { local, later: ms >= second };
 }

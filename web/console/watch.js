@@ -3,6 +3,8 @@
 
 import { without } from "./desk.js";
 import { Flow } from "./flow.js";
+import { paceOf, soldOverTime } from "./pace.js";
+import { SourceReport } from "./source-report.js";
 
 /**
  * @typedef {import("./shell.js").Schemas} Schemas
@@ -22,11 +24,11 @@ const SELDOM_MS = 6_000;
 const REPORT_MS = 30_000;
 /** An instance that did not answer for so long is not counted any more. */
 const INSTANCE_MS = 30_000;
-const PACE_MINUTES = 10;
 const LINE_POINTS = 2_000;
 
 export class Watch {
   flow = new Flow();
+  sources = new SourceReport();
   /** @type {Schemas["FlowDocument"] | null} */
   flowing = null;
   /** @type {{total: Figures & {bookings: number}, showings: ShowingSales[]} | null} */
@@ -52,6 +54,8 @@ export class Watch {
   earlierMessage = null;
   /** @type {Map<string, Vitals>} */
   #instances = new Map();
+  /** @type {import("./pace.js").SoldMinute[]} */
+  #minutes = [];
   #due = { seldom: 0, report: 0 };
   #shell;
 
@@ -73,6 +77,8 @@ export class Watch {
       shell.fresh("/flow"), shell.fresh("/sales"), this.#readViews(), this.#readVitals().catch(without), this.#readSeldom(),
       shell.read("/webhooks").catch(without).then((answer) => { this.receivers = answer?.receivers ?? null; }),
     ]);
+    // Not awaited, so that a busy writer does not delay the other figures.
+    if (shell.watch === this) void this.sources.look(shell);
     const now = shell.now();
     [this.flowing, this.sales] = [flowing, sales];
     this.flow.add(flowing, status.serving_number, now);
@@ -121,27 +127,10 @@ export class Watch {
     if (Date.now() < this.#due.report) return;
     this.#due.report = Date.now() + REPORT_MS;
     const report = await this.#shell.read("/report").catch(without);
-    if (!report) return;
-    /** @type {Map<number, number>} */
-    const changes = new Map();
-    for (const { minute, booked, cancelled } of report.sell_through) {
-      changes.set(Date.parse(minute), (changes.get(Date.parse(minute)) ?? 0) + booked - cancelled);
-    }
-    let sum = 0;
-    this.sold = [...changes].sort(([a], [b]) => a - b).flatMap(([at, change]) => [[at, sum], [at + 60_000, sum += change]]);
+    if (report) [this.#minutes, this.sold] = [report.sell_through, soldOverTime(report.sell_through)];
   }
 
-  /** Seats sold a minute of late, and when the last one goes at that pace, if before the close.
-   * @returns {{perMinute: number, goneAt: number | null}} */
   get pace() {
-    const { status } = this.#shell;
-    const now = this.#shell.now();
-    const from = Math.max(now - PACE_MINUTES * 60_000, Date.parse(status.opens_at));
-    if (!this.sales || this.sold.length === 0 || now - from < 60_000) return { perMinute: 0, goneAt: null };
-    const { booked, free, held } = this.sales.total;
-    const perMs = Math.max(booked - (this.sold.findLast(([at]) => at <= from)?.[1] ?? 0), 0) / (now - from);
-    const goneAt = now + (free + held) / perMs;
-    const goes = free > 0 && status.state === "open" && goneAt < Date.parse(status.closes_at);
-    return { perMinute: perMs * 60_000, goneAt: goes ? goneAt : null };
+    return paceOf(this.#minutes, this.sales?.total ?? this.#shell.status.seats, this.#shell.status, this.#shell.now());
   }
 }

@@ -11,7 +11,7 @@ const ago = (seconds) => new Date(NOW - seconds * 1_000).toISOString();
 const alarm = (watch, status = {}) => alarmOf({
   now: () => NOW,
   status: { state: "open", waiting: 100, admitted: 2, inside: 10, rate: { capacity: 40 }, sold_out: false, message: null, ...status },
-  watch: { unheardSince: null, roomSince: null, earlierMessage: null, serverAheadMs: 0, instances: [], receivers: [], acts: [], views: {}, ...watch },
+  watch: { unheardSince: null, roomSince: null, earlierMessage: null, serverAheadMs: 0, instances: [], receivers: [], acts: [], views: {}, sources: { report: null }, ...watch },
 })?.name ?? null;
 
 const lastLetIn = (seconds) => ({
@@ -37,6 +37,14 @@ test("a line that stands for a reason is not stuck", () => {
   assert.equal(alarm({ ...lastLetIn(200), policy: { only_while_seats_last: true } }), null, "those inside may take the last seats");
   assert.equal(alarm(lastLetIn(200), { sold_out: true }), "sold-out");
   assert.equal(alarm({ ...lastLetIn(200), views: { queue: { ageMs: 200_000 } } }), "lagging");
+});
+
+test("a source is red from a tenth of the queue, until an operator has ruled on it", () => {
+  const of = (total, source, limit = 10) =>
+    alarm({ policy: { max_per_source: limit }, sources: { report: { tickets: total, sources: [{ rule: "limited", tickets: 10, signed_in: 0, ...source }] } } });
+  assert.deepEqual([101, 100, 12, 11].map((total) => of(total)), [null, "concentrated", "concentrated", "one-source"]);
+  assert.deepEqual([of(9, { tickets: 9 }), of(4, { tickets: 4 }, 4), of(1, { tickets: 1 }, 1)], [null, "one-source", null]);
+  assert.deepEqual([of(50, { rule: "exempt" }), of(50, { rule: "blocked" }), of(300, { tickets: 0, signed_in: 300 })], [null, null, null]);
 });
 
 test("the worst trouble is told, and a device with a wrong clock hides none", () => {

@@ -59,7 +59,7 @@ test("an operator signs in, pauses, changes only the rules that were typed, and 
 
   await unfold(page, "[name=join]");
   const offered = await page.locator("#policy input").evaluateAll((inputs) => inputs.map(({ name }) => name));
-  assert.deepEqual(offered.sort(), Object.keys((await known(service, opening, "/policy")).policy).sort(), "every rule can be changed");
+  assert.deepEqual([...offered, "phases"].sort(), Object.keys((await known(service, opening, "/policy")).policy).sort(), "every rule can be changed");
   await page.check("[name=no_single_seat]");
   await page.check("#policy [name=payment]");
   await page.fill("[name=admissions_per_minute]", "");
@@ -96,7 +96,7 @@ test("an opening is given its round, a hall, a showing and other times; closing 
   await page.setInputFiles("[name=seating]", { name: "annex.json", mimeType: "text/plain", buffer: Buffer.from(JSON.stringify(annex)) });
   await submit(page, "plan");
   await act(page, "added a plan: annex");
-  for (const [name, value] of Object.entries({ showing: "late", title: "The late one", starts_at: "2031-05-01T22:00", venue: "Lumen", plan: "nowhere" })) {
+  for (const [name, value] of Object.entries({ showing: "late", title: "The late one", starts_at: "2031-05-01T22:00", venue: "Lumen", external_id: "L-22", plan: "nowhere" })) {
     await page.fill(`#showing [name=${name}]`, value);
   }
   await submit(page, "showing");
@@ -108,7 +108,7 @@ test("an opening is given its round, a hall, a showing and other times; closing 
   await page.fill("#showing [name=plan]", "annex");
   await submit(page, "showing");
   await act(page, "added a showing: late");
-  await known(service, opening, "", ({ seats, showings }) => seats.free === 2 && showings[0].venue === "Lumen");
+  await known(service, opening, "", ({ seats, showings }) => seats.free === 2 && showings[0].venue === "Lumen" && showings[0].external_id === "L-22");
 
   await page.fill("#times [name=title]", "By hand, <b>later</b>");
   await page.fill("[name=poster]", "https://example.com/poster.jpg");

@@ -29,7 +29,9 @@ test("a time on a venue's clock is one moment, none, or two", () => {
 });
 
 test("a draft names what it lacks, outlasts a reload, and is published as it was typed", async () => {
-  const earlier = await service.schedule({ halls: hallsWithTypes() });
+  const halls = hallsWithTypes();
+  halls.showings[0].external_id = "OPER-2";
+  const earlier = await service.schedule({ halls });
   await known(service, earlier);
   const context = await visitor(browser, { ...DESKTOP, timezoneId: "America/Los_Angeles" });
   const page = await signedIn(context, service, { screen: "new-opening" });
@@ -70,6 +72,7 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
   await says(page, ".steps", "must end after it begins");
   await page.fill("[data-hall=large] [name=ends]", `${YEAR}-12-02T22:00`);
   await page.fill("[data-hall=large] [name=venue]", "Oper");
+  await page.fill("[data-hall=large] [name=externalId]", " OPER-2");
 
   await toStep(page, "prices");
   await page.selectOption("[data-hall=studio] [name=currency]", "EUR");
@@ -98,7 +101,10 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
   await signIn(page, KEY);
   assert.equal((await fetch(`${service.base}/v1/openings/zauberflote-b`)).status, 404);
   await says(page, ".warnings", "Fans book without paying online");
+  await says(page, ".warnings", "The id OPER-2 is already used");
   await page.click("[name=publish]");
+  await says(page, "dialog", earlier);
+  await agree(page);
   assert.equal(await page.inputValue("dialog [name=link]"), `${service.base}/openings/zauberflote-b`);
   await page.keyboard.press("Escape");
   await says(page, "h1", "Zauberflöte <b>");
@@ -112,14 +118,17 @@ test("a draft names what it lacks, outlasts a reload, and is published as it was
   assert.deepEqual([studio.details.category_prices, studio.details.seat_prices], [{ Front: euros(1_950), Standard: euros(5_000) }, { A1: euros(500) }]);
   assert.deepEqual(studio.details.ticket_types, [{ name: "Adult", titles: { ko: "성인" } }, { name: "Child", category_prices: { Front: euros(950) } }]);
   assert.deepEqual(large.details.ticket_types, hallsWithTypes().details.large.ticket_types);
-  const { venue, ends_at: ends } = showings.find(({ plan }) => plan === "large");
+  const { venue, ends_at: ends, external_id: external } = showings.find(({ plan }) => plan === "large");
   assert.deepEqual([status.poster, venue, Date.parse(ends)], ["https://example.com/flute.jpg", "Oper", Date.parse(`${YEAR}-12-02T21:00Z`)]);
+  assert.equal(external, "OPER-2");
   assert.deepEqual(studio.details.kinds, { D1: "wheelchair", D6: "wheelchair" });
   assert.deepEqual([large.details.category_prices.Prime.amount, large.details.category_prices.Front.amount, large.details.blocked], [31_000, 18_000, { A18: "broken" }]);
   // Every rule that nobody touched is usher's own default, but for the safe ones: no shop is set up here.
   const policyOf = async (opening) => (await (await fetch(`${service.base}/v1/openings/${opening}/policy`, { headers: { authorization: `Bearer ${KEY}` } })).json()).policy;
-  assert.deepEqual(await policyOf("zauberflote-b"),
-    { ...await policyOf(earlier), payment: "none", only_while_seats_last: true, sold_until_s: 0, hold_for_s: 420, join: "claim" });
+  assert.deepEqual(await policyOf("zauberflote-b"), {
+    ...await policyOf(earlier), payment: "none", only_while_seats_last: true, sold_until_s: 0, hold_for_s: 420, join: "claim",
+    max_per_source: 10, max_per_source_after_draw: 100, return_within_s: 600, waitlist_enter_within_s: 1_800, rejoin: true,
+  });
   await goTo(page, "new-opening");
   assert.equal(await page.locator(".drafts").count(), 0);
   await done(context);
