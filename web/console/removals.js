@@ -13,7 +13,7 @@ async function askReason(title, options = []) {
   const isSure = await ask({
     title,
     lines: [
-      say("Their place is gone and their holds are released. This can't be undone.", "순서가 사라지고 선점한 좌석이 풀립니다. 되돌릴 수 없습니다."),
+      say("They lose their place, and their holds are released. This can't be undone.", "순서가 사라지고 선점한 좌석이 풀립니다. 되돌릴 수 없습니다."),
       say("Bookings stay, and nobody else's number changes.", "예매는 유지되고, 다른 사람의 번호는 바뀌지 않습니다."),
       html("b", {}, say("Removed visitors and auditors see the reason, and it stays in the log. Write no names or addresses.",
         "사유는 해당 방문자와 감사자에게 보이고 기록에 계속 남습니다. 이름이나 주소는 쓰지 마세요.")),
@@ -38,7 +38,7 @@ export async function removeSource(shell, { source, tickets, signed_in: signedIn
   const title = tickets > 0 ? say(`Remove ${count} of source ${source}?`, `접속지 ${source}의 대기표 ${count}을 제외할까요?`)
     : say(`Remove the signed-in visitors of source ${source}?`, `접속지 ${source}의 로그인한 방문자를 제외할까요?`);
   const reason = await askReason(title, [
-    rule !== "blocked" && html("label", { class: "tick" }, block, say("Block this source, so that it cannot join again", "다시 줄을 서지 못하게 이 접속지 차단")),
+    rule !== "blocked" && html("label", { class: "tick" }, block, say("Block further anonymous joins from this source", "이 접속지의 비로그인 참여도 차단")),
     signedIn > 0 && html("label", { class: "tick" }, all, say(`Include its signed-in visitors (${number(signedIn)})`, `로그인한 방문자 ${number(signedIn)}명도 포함`)),
   ].filter((option) => option !== false));
   if (!reason) return;
