@@ -88,6 +88,9 @@ async function make({ page, language, venue, look }) {
   await page.click("[rel=next]");
   await page.fill("[name=capacity]", "10");
   await page.check("[name=payment]");
+  // The report's total would depend on the random time at which the cancelled seat returns.
+  await page.click("details:has([name=return_within_s]) > summary");
+  await page.fill("[name=return_within_s]", "");
   await look("rules");
 }
 
