@@ -89,7 +89,7 @@ const postpone = (shell, { time_zone: zone }) => ({
 
 /** @param {Shell} shell @returns {Kind} */
 const cancel = (shell) => ({
-  name: say(["Cancel it", "every payment is refunded"], ["취소", "모두 환불"]),
+  name: say(["Cancel it", "with all its bookings"], ["취소", "모든 예매도 취소"]),
   fields: [],
   deed: say("Cancel the showing…", "회차 취소…"),
   follows: ({ bookings, held, paid }) => [
@@ -97,6 +97,7 @@ const cancel = (shell) => ({
     held > 0 && say(`Who is choosing loses ${counted(held, "seat", "")}.`, `선택 중인 ${held}석이 풀립니다.`),
     say(`${counted(bookings, "booking", "")} will be cancelled. This can't be undone.`,
       `예매 ${bookings}건이 취소됩니다. 되돌릴 수 없습니다.`),
+    paid && shell.status.rules.payment === "none" && say("Bookings that fans confirmed without paying get no refund.", "결제 없이 확정된 예매는 환불 대상이 아닙니다."),
     paid && say(`Refunds of up to ${paid} become due.`, `결제된 금액은 환불 대상이 됩니다: 최대 ${paid}.`),
     shopIsTold(shell, say("The shop is told once for each booking.", "예매마다 한 번씩 예매 사이트에 알립니다.")),
   ],

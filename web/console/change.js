@@ -6,7 +6,7 @@ import { Refused, explained } from "./desk.js";
 import { show, titlesOf } from "./edits.js";
 import { form, html, redraw } from "./markup.js";
 import { reasonField } from "./question.js";
-import { moment, say, sums, titled } from "./say.js";
+import { moment, say, showingName, sums } from "./say.js";
 
 /** @type {import("./screens.js").Mount} */
 export async function mount(section, shell) {
@@ -44,7 +44,7 @@ export async function mount(section, shell) {
       return void shell.mount();
     }
     show(fields, { ends_at: null, venue: null, region: null, external_id: null, ...showing, ...titlesOf(showing), hall: hall.name });
-    redraw(title, `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`, cancelled && say(": cancelled", ": 취소됨"));
+    redraw(title, `${showingName(showing)}, ${moment(showing.starts_at, showing.time_zone)}`, cancelled && say(": cancelled", ": 취소됨"));
     redraw(follows, kind.follows(stake).map((line) => line && html("li", {}, line)));
     redraw(deed, kind.deed);
   }

@@ -6,7 +6,7 @@ import { seatsOf } from "./door-book.js";
 import { typeCounts } from "./fares.js";
 import { html } from "./markup.js";
 import { ask } from "./question.js";
-import { clock, moment, placeNames, say, titled } from "./say.js";
+import { clock, moment, placeNames, say, showingName } from "./say.js";
 
 /**
  * @typedef {import("./shell.js").Shell} Shell
@@ -19,7 +19,7 @@ import { clock, moment, placeNames, say, titled } from "./say.js";
 const NAMED = 8;
 
 /** The time first: a phone cuts off the rest. @param {Shell["showings"][number]} showing */
-export const nameOf = (showing) => `${moment(showing.starts_at, showing.time_zone)}, ${titled(showing)}`;
+export const nameOf = (showing) => `${moment(showing.starts_at, showing.time_zone)}, ${showingName(showing)}`;
 
 /** The seats of one check-in. @param {Pick<Verdict, "guest" | "entry">} verdict */
 export const placesOf = ({ guest, entry }) => guest?.places.filter(({ seat }) => !entry || seatsIn([entry], [seat]).length > 0) ?? [];

@@ -6,7 +6,7 @@ import { HOUSE, referenceOf } from "./booking-deeds.js";
 import { Refused } from "./desk.js";
 import { codeIn, readCode } from "./door-code.js";
 import { kindOf } from "./problems.js";
-import { moment, placeNames, say, titled, when } from "./say.js";
+import { moment, placeNames, say, showingName, when } from "./say.js";
 import { seatsCalled } from "./seat-search.js";
 
 /**
@@ -58,7 +58,7 @@ async function byTicket(shell, text) {
 async function ofSeat(shell, showing, seat) {
   /** @type {import("./seat-panel.js").Told} */
   const { booking, history } = await shell.fresh(`/showings/${showing.showing}/seats/${encodeURIComponent(seat.id)}`);
-  const where = `${seat.label}, ${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`;
+  const where = `${seat.label}, ${showingName(showing)}, ${moment(showing.starts_at, showing.time_zone)}`;
   const earlier = history.toReversed().flatMap(({ ticket, at }) => (ticket && ticket !== HOUSE && ticket !== booking?.ticket
     ? [{ name: say(`Who had it at ${when(at, shell.zone)}`, `${when(at, shell.zone)}의 방문자`), how: where, ticket }] : []));
   return [...(booking ? [matchOf(booking, where)] : []), ...earlier];

@@ -8,7 +8,7 @@ import { typeCounts } from "./fares.js";
 import { MOST, search, withoutCode } from "./find-search.js";
 import { acts, button, facts, form, html, redraw, story as timeline } from "./markup.js";
 import { removeTicket } from "./removals.js";
-import { language, moment, number, placeNames, say, sums, titled } from "./say.js";
+import { language, moment, number, placeNames, say, showingName, sums } from "./say.js";
 import { replaceCode, showTicket } from "./ticket-deeds.js";
 import en from "../languages/en.js";
 import ko from "../languages/ko.js";
@@ -80,7 +80,7 @@ function verdict(shell, { booking, refunds, unpaid, history }, lastly) {
     return { says: notes[0] ?? say("Nothing is booked.", "예매한 좌석이 없습니다."), tell: notes.join(" ") || lastly };
   }
   const [name, seats] = [referenceOf(booking), placeNames(booking.places)];
-  const where = `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`;
+  const where = `${showingName(showing)}, ${moment(showing.starts_at, showing.time_zone)}`;
   const tell = say(`Your seats are ${seats}, for ${where}. At the door, show your ticket or say ${name}.`,
     `${where}, ${seats} 좌석입니다. 입구에서 티켓이나 예매 번호(${name})를 보여 주세요.`);
   return { says: say(`${name} is booked: ${seats}.`, `${name} 예매가 확인됩니다: ${seats}.`), tell: [tell, ...notes].join(" ") };

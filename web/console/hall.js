@@ -6,7 +6,7 @@ import { outline } from "./hall-drawing.js";
 import { HallPlan } from "./hall-plan.js";
 import { LiveSeats, categoryOf, looks } from "./live-seats.js";
 import { button, field, form, html, redraw } from "./markup.js";
-import { moment, number, say, sums, titled } from "./say.js";
+import { moment, number, say, showingName, sums } from "./say.js";
 import { moving } from "./seat-move.js";
 import { seatPanel } from "./seat-panel.js";
 import { seatsListed } from "./seat-search.js";
@@ -22,7 +22,7 @@ function showings(shell, current) {
   const left = new Map(shell.watch.sales?.showings.map(({ showing, free }) => [showing, number(free) + say(" left", "석")]));
   return shell.showings.map((one) => html("li", {},
     html("a", { href: shell.link("hall", { showing: one.showing }), "aria-current": one.showing === current },
-      html("b", {}, titled(one)), html("small", {}, moment(one.starts_at, one.time_zone)),
+      html("b", {}, showingName(one)), html("small", {}, moment(one.starts_at, one.time_zone)),
       html("span", {}, one.cancelled ? say("cancelled", "취소됨") : left.get(one.showing)))));
 }
 

@@ -3,7 +3,7 @@
 
 import { HOUSE, arrivalOf, awaitedUntil, markPaidBack, referenceOf, releaseUnpaid } from "./booking-deeds.js";
 import { button, html } from "./markup.js";
-import { moment, number, placeNames, say, sums, titled } from "./say.js";
+import { moment, number, placeNames, say, showingName, sums } from "./say.js";
 
 /**
  * @typedef {{name: string, label: string, choices?: Record<string, string>}} Filter
@@ -38,7 +38,7 @@ const words = () => /** @type {Record<string, Record<string, string>>} */ ({
 /** @param {import("./shell.js").Shell} shell @returns {Record<string, List>} */
 export function listsOf(shell) {
   const named = words();
-  const showings = Object.fromEntries(shell.showings.map((one) => [one.showing, `${titled(one)}, ${moment(one.starts_at, one.time_zone)}`]));
+  const showings = Object.fromEntries(shell.showings.map((one) => [one.showing, `${showingName(one)}, ${moment(one.starts_at, one.time_zone)}`]));
   const found = (/** @type {string} */ q, text = q) => q && html("a", { href: shell.link("find", { q }) }, text);
   const when = (/** @type {string | null} */ at) => (at ? moment(at, shell.zone) : "");
   const [state, payment, reference, door] = [say("State", "상태"), say("Payment", "결제"), say("Reference", "예매 번호"), say("At the door", "입장")];

@@ -5,7 +5,7 @@ import { doorList, doorListLinks } from "./door-list.js";
 import { typeCounts } from "./fares.js";
 import { listsOf } from "./list-columns.js";
 import { button, field, form, html, redraw, table } from "./markup.js";
-import { counted, moment, number, say, sums, titled } from "./say.js";
+import { counted, moment, number, say, showingName, sums } from "./say.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 /** @typedef {import("./list-columns.js").List} List */
@@ -96,12 +96,12 @@ function mountList(section, heading, shell, name, list) {
 async function mountDoors(section, heading, shell) {
   const showing = shell.showings.find((one) => one.showing === shell.asked.get("showing"));
   if (showing) {
-    redraw(heading, `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`);
+    redraw(heading, `${showingName(showing)}, ${moment(showing.starts_at, showing.time_zone)}`);
     return section.append(...await doorList(shell, showing, shell.asked.get("by") !== "reference"));
   }
   redraw(heading, say("A list for the door of each showing", "회차별 입장 명단"));
   const rows = shell.showings.filter(({ cancelled }) => !cancelled)
-    .map((one) => [titled(one), moment(one.starts_at, one.time_zone), html("span", { class: "acts" }, doorListLinks(shell, one.showing))]);
+    .map((one) => [showingName(one), moment(one.starts_at, one.time_zone), html("span", { class: "acts" }, doorListLinks(shell, one.showing))]);
   section.append(table(say("Door lists", "입장 명단"), [say("Showing", "회차"), say("Starts", "시작"), say("Print", "인쇄")], rows));
 }
 

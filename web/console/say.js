@@ -39,6 +39,13 @@ export function sums(prices) {
 /** @param {{title: string, titles?: Record<string, string>}} thing @returns {string} */
 export const titled = (thing) => called(language(), thing);
 
+/** A showing's title with its venue, because every cinema has a "Hall 1".
+ * @param {Parameters<typeof titled>[0] & {venue?: string | null}} showing */
+export function showingName(showing) {
+  const [title, venue] = [titled(showing), showing.venue];
+  return venue && !title.includes(venue) ? `${venue} ${title}` : title;
+}
+
 /**
  * @param {Intl.DateTimeFormatOptions} parts
  * @returns {(at: number | string, zone?: string | null) => string}

@@ -4,7 +4,7 @@
 import { OLD_MS } from "./alarms.js";
 import { ceiling, curve } from "./chart.js";
 import { facts, html, table } from "./markup.js";
-import { clock, counted, moment, number, say, second, sums, titled } from "./say.js";
+import { clock, counted, moment, number, say, second, showingName, sums } from "./say.js";
 import { draw } from "../seats/element.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
@@ -54,7 +54,7 @@ function sales({ showings, watch }) {
     ["회차", "등급", "잔여", "선택 중", "판매", "매출", "직원 예매"]);
   const sold = new Map(watch.sales?.showings.map(({ showing, categories }) => [showing, categories]));
   return table(say("Sales", "판매"), heads, showings.flatMap((showing) => (sold.get(showing.showing) ?? []).map((one) => [
-    `${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`, one.category, number(one.free), number(one.held),
+    `${showingName(showing)}, ${moment(showing.starts_at, showing.time_zone)}`, one.category, number(one.free), number(one.held),
     number(one.sold), sums(one.revenue), [number(one.house_booked), sums(one.house_value)].filter(Boolean).join(" · "),
   ])));
 }

@@ -16,14 +16,15 @@ const folded = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCas
 const venueOf = (/** @type {Showing} */ { region, venue }) => [region, venue].filter(Boolean).join(" · ");
 
 /**
- * The showings that have every word of `search` in their title, venue or region.
+ * The showings that have every word of `search` in their title, venue, region or date.
  * @param {Showing[]} showings
  * @param {string} search
+ * @param {string} tag
  */
-function matching(showings, search) {
+function matching(showings, search, tag) {
   const wanted = folded(search).split(/\s+/);
   return showings.filter((showing) => {
-    const text = folded([showing.title, ...Object.values(showing.titles ?? {}), venueOf(showing)].join(" "));
+    const text = folded([showing.title, ...Object.values(showing.titles ?? {}), venueOf(showing), dayOf(tag, showing)].join(" "));
     return wanted.every((word) => text.includes(word));
   });
 }
@@ -92,7 +93,7 @@ export class ShowingPicker {
     let listed = [...auditorium.showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
     $("picker-filters").hidden = listed.length <= FEW;
     if (listed.length > FEW) {
-      listed = matching(listed, $("picker-search").value);
+      listed = matching(listed, $("picker-search").value, tag);
       listed = this.#filter("venue", listed, venueOf, new Intl.Collator(tag).compare);
       listed = this.#filter("day", listed, (showing) => dayOf(tag, showing), () => 0);
     }
