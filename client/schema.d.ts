@@ -1369,7 +1369,7 @@ export interface components {
          * @description The unit of a price table's amounts.
          * @enum {string}
          */
-        AmountUnit: "major" | "minor" | "thousands" | "ten-thousands";
+        AmountUnit: "major" | "minor" | "hundreds" | "thousands" | "ten-thousands";
         /** @description The public randomness beacon that the draw waits for. */
         BeaconDocument: {
             /**
@@ -2028,7 +2028,7 @@ export interface components {
          * @description The cause of an error, for clients that write their own messages.
          * @enum {string}
          */
-        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "tried-encodings" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "no-prices" | "transposed" | "second-table" | "no-name" | "no-type" | "too-many-types" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "bad-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "unknown-name" | "ambiguous-name" | "priced-twice" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value";
+        FileFaultCause: "unsupported" | "old-workbook" | "reduced-build" | "broken-workbook" | "unknown-encoding" | "tried-encodings" | "file-too-large" | "workbook-too-large" | "table-too-large" | "cell-error" | "uncalculated" | "no-prices" | "transposed" | "second-table" | "no-name" | "no-type" | "too-many-types" | "seat-with-types" | "unnamed-type" | "other-default" | "mixed-units" | "unquoted-comma" | "not-a-hall" | "seat-counts" | "empty-cell" | "stray-cell" | "bad-row" | "bad-seat" | "bad-kind" | "bad-flag" | "unclear-flag" | "bad-coordinate" | "same-position" | "unclear-mark" | "total-or-seat" | "count-or-seat" | "obstacle-or-seat" | "unclear-order" | "unsupported-unit" | "unknown-name" | "ambiguous-name" | "priced-twice" | "seat-twice" | "not-an-amount" | "wrong-decimals" | "no-default-price" | "not-a-currency" | "different-currencies" | "no-currency" | "two-currencies" | "ambiguous-amount" | "unknown-column" | "same-heading" | "which-names" | "no-name-column" | "which-prices" | "no-price-column" | "unknown-price-heading" | "one-price-column" | "unheaded-amounts" | "which-hall-column" | "unknown-role" | "which-sheet" | "which-unit" | "misplaced" | "not-json" | "missing-field" | "unknown-field" | "no-seats" | "too-many-seats" | "duplicate-seat" | "duplicate-category" | "unknown-category" | "stray-seat" | "stray-category" | "control-character" | "bad-id" | "invalid-value";
         /**
          * @description Error type.
          * @enum {string}

@@ -17,7 +17,7 @@ const MOST_SHOWN = 20;
 /** @param {Candidate} candidate */
 function labelOf({ field, value, label }) {
   if (field === "plan_columns" && value.endsWith("=none")) return say("None of them", "없음");
-  const korean = { major: "적힌 그대로 (50은 50원)", minor: "센트 (5000은 50유로)", thousands: "천 단위 (27은 27,000)", "ten-thousands": "만 단위 (2.7은 27,000)" };
+  const korean = { major: "적힌 그대로 (50은 50원)", minor: "센트 (5000은 50유로)", hundreds: "백 단위 (270은 27,000)", thousands: "천 단위 (27은 27,000)", "ten-thousands": "만 단위 (2.7은 27,000)" };
   return field === "unit" ? say(label, korean[/** @type {keyof typeof korean} */ (value)]) : label;
 }
 

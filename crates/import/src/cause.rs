@@ -73,9 +73,19 @@ causes! {
         BadKind => "`{}` is not a kind of seat: expected wheelchair, companion, restricted view, house, blocked or \
             nothing",
         BadFlag => "`{}` under `{}` is neither yes nor no",
+        UnclearFlag => "`{}` under `{}` can mean yes or no: write `yes` and `no`",
         BadCoordinate => "`{}` is not a coordinate: expected a number like 120 or 12.5",
         SamePosition => "this seat has the same position as the one in line {}",
         UnclearMark => "`{}` can be a seat or a gap: write the seat's category, and leave gaps empty",
+        TotalOrSeat => "`{}` with `{}` looks like a total: remove the line or, if it is a seat, name its row like \
+            the others or number it 1",
+        CountOrSeat => "`{}` looks like the number of seats in row `{}`: remove it or, if it is a seat, use a seat \
+            list",
+        ObstacleOrSeat => "`{}` can be a category or an obstacle: leave an obstacle's cells empty, or write one \
+            such seat as `{}`",
+        UnclearOrder => "`{}` and `{}` may not be neighbours: list the seats from left to right, like 1 2 3 4 or \
+            3 1 2 4, or add `X` and `Y` columns",
+        UnsupportedUnit => "amounts in `{}` are not supported: write them in full, and remove the unit",
     }
     Name {
         UnknownName => "the plan has no category and no seat `{}`",
@@ -108,6 +118,7 @@ causes! {
         NoNameColumn => "no column has categories or seats",
         WhichPrices => "there are several columns of amounts: choose one, or one for each ticket type",
         NoPriceColumn => "no column has prices",
+        UnknownPriceHeading => "`{}` is not a known heading of prices: choose the column only if it has prices",
         OnePriceColumn => "a table with a column of ticket types has one column of prices",
         UnheadedAmounts => "`{}`: expected one amount; one with a comma needs quotes, and other columns need headings",
         WhichHallColumn => "which column has each seat's {}?",

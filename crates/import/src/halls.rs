@@ -1,9 +1,11 @@
 //! Makes a plan from a table: a list with a row for each seat, or a grid that looks like the hall.
 
 mod columns;
+mod flags;
 mod grid;
 mod layout;
 mod list;
+mod misfits;
 
 use std::collections::{HashMap, HashSet};
 
@@ -80,6 +82,13 @@ impl Found {
             _ => {}
         }
     }
+
+    /// Seats that could not be read would make their neighbours look out of place, so their faults come first.
+    fn reject(&mut self, misfits: Vec<Fault>) {
+        if self.faults.is_empty() {
+            self.faults.extend(misfits.into_iter().take(MOST_FAULTS));
+        }
+    }
 }
 
 pub(crate) fn read(sheet: &Sheet, mapping: &HallMapping) -> Result<(Plan, Ignored), Vec<Fault>> {
@@ -96,6 +105,7 @@ pub(crate) fn read(sheet: &Sheet, mapping: &HallMapping) -> Result<(Plan, Ignore
     }
     unify_spelling(&mut entries);
     let ids = identify(&entries)?;
+    layout::check_order(&entries, &ids).map_err(|fault| vec![fault])?;
     let mut details = SeatDetails::default();
     for (entry, id) in entries.iter().zip(&ids) {
         details.kinds.extend(entry.kind.map(|kind| (id.clone(), kind)));
@@ -198,10 +208,11 @@ fn label(text: &str, counter: char) -> Option<String> {
     whole_number(text).map(|number| number.to_string()).or_else(|| is_name.then(|| text.to_owned()))
 }
 
-/// A seat's number: `7`, `7a` or `W1`, or a letter. Words such as `NaN` are not.
+/// A seat's number: `7`, `7a` or `W1`, or letters. Words such as `NaN` and `전체` are not.
 fn seat_number(text: &str) -> Option<String> {
     let has_digit = text.contains(|c: char| c.is_ascii_digit());
-    label(text, '번').filter(|number| !number.contains(' ') && (has_digit || number.chars().count() <= 2))
+    let is_letters = |number: &str| number.chars().count() <= if number.is_ascii() { 2 } else { 1 };
+    label(text, '번').filter(|number| !number.contains(' ') && (has_digit || is_letters(number)))
 }
 
 /// The row and number of `A7`, `A-7`, `A 7` and `A열 7번`. `12-7` has them only if `numbered_rows` are expected.

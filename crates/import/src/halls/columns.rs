@@ -6,7 +6,7 @@ use super::{label, split_label};
 use crate::cause::Cause;
 use crate::files::{Candidate, Fault, Field};
 use crate::prices::heading::{is_among, words};
-use crate::sheet::{Row, SAMPLE};
+use crate::sheet::{Row, SAMPLE, is_hangul};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Role {
@@ -147,6 +147,10 @@ impl<'a> Columns<'a> {
     /// A column's heading, or its number.
     pub(super) fn title(&self, at: usize) -> String {
         if self.heading(at).is_empty() { (at + 1).to_string() } else { self.heading(at).to_owned() }
+    }
+
+    pub(super) fn is_korean(&self, role: Role) -> bool {
+        self.at(role).is_some_and(|at| self.heading(at).contains(is_hangul))
     }
 
     pub(super) fn width(&self) -> usize {

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use usher_events::plan::{Front, Point, SeatKind};
 
-use super::{Entry, Found, label, split_label, whole_number};
+use super::{Entry, Found, label, misfits, split_label, whole_number};
 use crate::cause::Cause;
 use crate::files::Fault;
 use crate::prices::heading::{TOTALS, is_among, words};
@@ -41,6 +41,10 @@ pub(super) fn read(rows: &[Row]) -> Option<Result<Found, Fault>> {
     if !grid.names.is_empty() && near.len() <= far.len() {
         return Some(Err(Fault::new(Cause::SeatCounts, &[])));
     }
+    let stated = rows.iter().flat_map(Row::filled).map(|cell| parts(cell).0.to_lowercase()).collect();
+    let mut doubts = misfits::obstacles(entries, &stated);
+    doubts.extend(misfits::counts(entries).chain(misfits::totals(entries)));
+    grid.found.reject(doubts);
     Some(Ok(grid.found))
 }
 
@@ -99,6 +103,12 @@ impl<'a> Grid<'a> {
         for (at, cell) in cells {
             let number = self.numbers.map(|numbers| whole_number(numbers.cell(at)));
             if cell == first && name.is_some() && number == Some(None) {
+                continue;
+            }
+            if number == Some(None)
+                && let (Some(name), Some(_)) = (&name, whole_number(cell))
+            {
+                self.found.add(row.line, Err(Fault::new(Cause::CountOrSeat, &[&cell, name])));
                 continue;
             }
             let position = Some(Point { x: at as f64, y });

@@ -6,6 +6,8 @@ use usher_events::ids::SeatId;
 use usher_events::plan::{Area, AreaText, Point, Row, Seat, Zone};
 
 use super::{Entry, whole_number};
+use crate::cause::Cause;
+use crate::files::Fault;
 
 /// The distance of two seats, in the drawing's units.
 const PITCH: f64 = 30.0;
@@ -86,10 +88,33 @@ fn scale(zones: &mut [Zone]) {
 fn numbers(row: &Row) -> Option<Vec<u32>> {
     let numbers: Vec<u32> =
         row.seats.iter().map(|seat| whole_number(&seat.seat_number)).collect::<Option<_>>()?;
-    let sides = Vec::from_iter(numbers.chunk_by(|a, b| a % 2 == b % 2));
+    sides(&numbers).is_none().then_some(numbers)
+}
+
+/// The odd and the even numbers, if a row lists them one after the other.
+fn sides(numbers: &[u32]) -> Option<[&[u32]; 2]> {
+    let sides: [&[u32]; 2] = Vec::from_iter(numbers.chunk_by(|a, b| a % 2 == b % 2)).try_into().ok()?;
     let is_side =
         |side: &&[u32]| side.len() > 1 && side.windows(2).all(|pair| pair[0].abs_diff(pair[1]) == 2);
-    (sides.len() != 2 || !sides.iter().all(is_side)).then_some(numbers)
+    sides.iter().all(is_side).then_some(sides)
+}
+
+/// Rejects `1 3 5 2 4 6` without positions. Sides that mirror each other are in the hall's order, but these may
+/// only be sorted.
+pub(super) fn check_order(entries: &[Entry], ids: &[SeatId]) -> Result<(), Fault> {
+    let members = Vec::from_iter(entries.iter().zip(ids).filter(|(entry, _)| entry.position.is_none()));
+    let sections = grouped(&members, |entry| &entry.section);
+    for row in sections.iter().flat_map(|section| grouped(section, |entry| &entry.row)) {
+        let numbers: Option<Vec<u32>> = row.iter().map(|(entry, _)| whole_number(&entry.number)).collect();
+        if let Some([one, other]) = numbers.as_deref().and_then(sides)
+            && one.is_sorted() == other.is_sorted()
+            && one[one.len() - 1].abs_diff(other[0]) > 1
+        {
+            let ((_, last), (entry, first)) = (row[one.len() - 1], row[one.len()]);
+            return Err(Fault::new(Cause::UnclearOrder, &[&last.as_str(), &first.as_str()]).at(entry.line));
+        }
+    }
+    Ok(())
 }
 
 /// A column for each number, and an aisle where numbers are skipped. A block may have only odd or even ones.

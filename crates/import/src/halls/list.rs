@@ -5,7 +5,8 @@ use std::collections::HashSet;
 use usher_events::plan::{Point, SeatKind};
 
 use super::columns::{Columns, Role};
-use super::{Entry, Found, label, seat_number, split_label};
+use super::flags::Flag;
+use super::{Entry, Found, label, misfits, seat_number, split_label};
 use crate::cause::Cause;
 use crate::files::Fault;
 use crate::prices::heading::{TOTALS, is_among, words};
@@ -22,8 +23,6 @@ const KINDS: [(SeatKind, &str); 4] = [
 ];
 const BLOCKED: &str = "blocked notforsale gesperrt 판매불가 판매안함";
 const ORDINARY: &str = "standard normal regular ordinary seat 일반 일반석";
-const YES: &str = "yes y true 1 x o ja wahr 예 ○ ✓";
-const NO: &str = "no n false 0 nein falsch 아니오 아니요";
 /// Larger coordinates are mistakes, and would overflow when scaled.
 const FARTHEST: f64 = 1e9;
 
@@ -31,19 +30,34 @@ pub(super) fn read(rows: &[Row], columns: &Columns<'_>) -> Result<Found, Fault> 
     let mut found = Found::default();
     found.ignored.columns = columns.unused().into_iter().map(|at| columns.title(at)).collect();
     let head = columns.head.map(|head| &head.cells);
+    let mut seats = Vec::new();
     for (at, row) in rows.iter().enumerate().filter(|(_, row)| head != Some(&row.cells)) {
-        if at < columns.start || is_note(row) {
+        if at < columns.start || is_note(row) || is_subtotal(row, columns) {
             found.ignored.lines.push(row.line);
         } else {
-            found.add(row.line, entry(row, columns));
+            seats.push(row);
         }
+    }
+    let flags = [Role::Wheelchair, Role::Blocked].map(|role| Flag::of(&seats, columns, role));
+    for row in seats {
+        found.add(row.line, entry(row, columns, &flags));
     }
     let mut seen = HashSet::new();
     let is_one_per_row = found.entries.iter().all(|entry| seen.insert((&entry.section, &entry.row)));
     if found.entries.len() > 1 && is_one_per_row && found.entries.iter().any(|entry| entry.number != "1") {
         return Err(Fault::new(Cause::SeatCounts, &[]));
     }
+    // A total has no coordinates.
+    if columns.at(Role::X).is_none() {
+        found.reject(misfits::totals(&found.entries).collect());
+    }
     Ok(found)
+}
+
+/// `Row A total` or `A열 소계` in place of a row or seat.
+fn is_subtotal(row: &Row, columns: &Columns<'_>) -> bool {
+    let says_total = |role| words(columns.cell(row, role)).iter().any(|word| is_among(word, TOTALS));
+    says_total(Role::Row) || says_total(Role::Seat)
 }
 
 /// A total or a footnote. A lone row name, or a line with another separator, is an incomplete seat.
@@ -54,23 +68,13 @@ fn is_note(row: &Row) -> bool {
         || (row.filled().count() == 1 && (is_sentence || first.starts_with(['※', '*', '#', '('])))
 }
 
-fn entry(row: &Row, columns: &Columns<'_>) -> Result<Entry, Fault> {
+fn entry(row: &Row, columns: &Columns<'_>, [wheelchair, blocked]: &[Flag; 2]) -> Result<Entry, Fault> {
     if let Some(stray) = row.cells.iter().skip(columns.width()).find(|cell| !cell.is_empty()) {
         return Err(Fault::new(Cause::StrayCell, &[&stray]));
     }
     let required = |role| match columns.at(role) {
         Some(at) if row.cell(at).is_empty() => Err(Fault::new(Cause::EmptyCell, &[&columns.title(at)])),
         _ => Ok(columns.cell(row, role)),
-    };
-    let flag = |role| match words(columns.cell(row, role)).concat() {
-        word if word.is_empty() || is_among(&word, NO) => Ok(false),
-        // In Korean tables, X means no.
-        word if is_among(&word, YES) && !(word == "x" && is_korean(columns, role)) => Ok(true),
-        word if word == "x" => Ok(false),
-        _ => {
-            let title = columns.at(role).map(|at| columns.title(at)).unwrap_or_default();
-            Err(Fault::new(Cause::BadFlag, &[&columns.cell(row, role), &title]))
-        }
     };
     let (row_name, number) = name(required(Role::Row)?, required(Role::Seat)?)?;
     let (kind, is_blocked) = kind(columns.cell(row, Role::Kind))?;
@@ -80,7 +84,7 @@ fn entry(row: &Row, columns: &Columns<'_>) -> Result<Entry, Fault> {
     };
     let mut floor = required(Role::Floor)?.to_owned();
     if floor.parse::<u8>().is_ok() {
-        floor.push(if is_korean(columns, Role::Floor) { '층' } else { 'F' });
+        floor.push(if columns.is_korean(Role::Floor) { '층' } else { 'F' });
     }
     Ok(Entry {
         section: format!("{floor} {}", required(Role::Section)?),
@@ -88,15 +92,11 @@ fn entry(row: &Row, columns: &Columns<'_>) -> Result<Entry, Fault> {
         number,
         id: required(Role::Id)?.to_owned(),
         category: required(Role::Category)?.to_owned(),
-        kind: flag(Role::Wheelchair)?.then_some(SeatKind::Wheelchair).or(kind),
-        is_blocked: flag(Role::Blocked)? || is_blocked,
+        kind: wheelchair.read(row)?.then_some(SeatKind::Wheelchair).or(kind),
+        is_blocked: blocked.read(row)? || is_blocked,
         position,
         ..Entry::default()
     })
-}
-
-fn is_korean(columns: &Columns<'_>, role: Role) -> bool {
-    columns.at(role).is_some_and(|at| columns.title(at).contains(crate::sheet::is_hangul))
 }
 
 /// The row's name and the seat's number. A seat's cell may repeat the row, or be alone in giving it.

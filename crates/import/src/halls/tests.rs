@@ -44,6 +44,8 @@ fn lists_and_grids_of_the_same_hall_give_the_same_seats() {
     }
     let ignored = read("Hall 1\nRow,Seat,Price\nA,1,50\nTotal,1,50", "").ignored_in_hall;
     assert_eq!((ignored.lines, ignored.columns), (vec![1, 4], vec!["Price".to_owned()]));
+    let subtotals = "구역,열,번호\n1층,A,1\n1층,A,2\n1층,A열 계,2\n1층,Row A total,2\n1층,A,소계";
+    assert_eq!(read(subtotals, "").ignored_in_hall.lines, [4, 5, 6]);
     assert_eq!(read("A1,A2\nScreen", "").plan.unwrap().details.front, Some(Front::Bottom));
 }
 
@@ -54,6 +56,38 @@ fn seats_without_positions_are_neighbours_as_their_numbering_implies() {
     assert_eq!(ids(&list("10-1 10-10 10-2 2-1")), "2-1 10-1 10-2 10-10");
     assert_eq!(drawn(list("A1 A3 A5 A9"), ""), "A:AAA A");
     assert_eq!(drawn(list("A101 A102 A103 A104 B201 B202"), ""), "A:AAAA/B: AA");
+}
+
+#[test]
+fn unusual_seats_are_not_mistaken_for_totals_or_obstacles() {
+    for (table, seats) in [
+        ("Row,Seat\nA,1\nA,2\nB,2\nBox,1", "A1 A2 B2 Box1"),
+        ("Row,Seat\nA,1\nBox,1\nA,2\nBox,2", "A1 A2 Box1 Box2"),
+        ("Row,Seat\nA,1\nA,3\nA,4\nA,2", "A1 A3 A4 A2"),
+        ("A,5,3,1,,2,4\nB,1,2,3,,4", "A5 A3 A1 A2 A4 B1 B2 B3 B4"),
+        ("Row,1,2,3\nA,R,VIP:2,R\nB,R,VIP,R", "A1 A2 A3 B1 B2 B3"),
+    ] {
+        assert_eq!(ids(table), seats, "{table}");
+    }
+}
+
+#[test]
+fn crosses_and_circles_are_read_only_where_their_column_shows_what_they_mean() {
+    for (heading, [one, two], expected) in [
+        ("Blocked", ["X", ""], Ok("A1")),
+        ("Blocked", ["no", "O"], Ok("A2")),
+        ("판매불가", ["X", "O"], Ok("A2")),
+        ("판매불가", ["X", "X"], Ok("")),
+        ("판매불가", ["X", ""], Err(Cause::UnclearFlag)),
+        ("Blocked", ["X", "O"], Err(Cause::UnclearFlag)),
+        ("Blocked", ["X", "X"], Err(Cause::UnclearFlag)),
+        ("Wheelchair", ["X", "yes"], Err(Cause::UnclearFlag)),
+        ("Wheelchair,Blocked", ["O,", ",X"], Err(Cause::UnclearFlag)),
+    ] {
+        let Understood { plan, faults, .. } = read(format!("Seat,{heading}\nA1,{one}\nA2,{two}"), "");
+        let blocked = plan.map(|plan| String::from_iter(plan.details.blocked.keys().map(SeatId::as_str)));
+        assert_eq!(blocked.as_deref().ok_or_else(|| faults[0].cause), expected, "{heading}: {one} {two}");
+    }
 }
 
 #[test]
@@ -122,6 +156,17 @@ fn files_that_cannot_be_read_for_certain_are_refused_with_their_cause() {
         ("Seat,x,y\nA1,1,1\nA2,1,1", "line 3: this seat has the same position"),
         (",1,2,3\nA,R,R,x", "line 2: `x` can be a seat or a gap"),
         ("A1,A2,pillar,A4", "line 1: `pillar` is not a seat"),
+        ("열,번호\nA,1\nA,2\n총 좌석수,2", "line 4: `총 좌석수` with `2` looks like a total"),
+        ("Row,Seat\n1,1\n1,2\nAll,2\n2,1\n2,2\n2,3\nAll,3", "line 4: `All` with `2` looks like a total"),
+        ("Section,Row,Seat\nLeft,1,1\nLeft,1,2\nHall,1,2", "line 4: `Hall 1` with `2` looks like"),
+        ("A,1,2,3\n전체,3", "line 2: `전체` with `3` looks like a total"),
+        ("Row,Seat\nA,1\nA,전체", "line 3: `전체` is not a seat"),
+        ("A,101,102,103,104,,4\nB,101,102,103,,,3", "line 1: `4` looks like the number of seats in row `A`"),
+        ("A,3,101,102,103", "line 1: `3` looks like the number"),
+        ("A,1,2,4,,3", "line 1: `3` looks like the number"),
+        ("Row,1,2,4\nA,R,R,R,3", "line 2: `3` looks like the number"),
+        ("Row,1,2,3,4\nA,R,R,통로,R\nB,S,기둥,통로,S", "line 3: `기둥` can be a category or an obstacle"),
+        ("Row,Seat\nA,1\nA,3\nA,5\nA,2\nA,4\nA,6", "line 5: `A5` and `A2` may not be neighbours"),
         ("%PDF-1.7", "this is PDF, which is not supported: use a table"),
         ("<?xml version=\"1.0\"?><svg>", "this is SVG"),
         (r#"{"name": "x", "venueType": "MIXED", "subChart": {}}"#, "this is seats.io JSON"),

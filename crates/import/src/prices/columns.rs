@@ -24,6 +24,11 @@ impl Column<'_> {
         self.cells.iter().any(|cell| amount::is_amount(cell))
     }
 
+    /// Headings are optional.
+    fn has_price_heading(&self) -> bool {
+        self.heading.is_empty() || self.role == Role::TypePrice || heading::names_prices(self.heading)
+    }
+
     fn candidate(&self, field: Field) -> Candidate {
         let example = || format!("{}, ...", self.cells.first().unwrap_or(&""));
         let label = if self.heading.is_empty() { example() } else { self.heading.to_owned() };
@@ -188,8 +193,13 @@ impl<'a> Layout<'a> {
         };
         match found[..] {
             [] => Err(self.ask(Field::PriceColumns, Fault::new(Cause::NoPriceColumn, &[]), &unused)),
+            [one] if one.role == Role::Type && heading::names_prices(one.heading) => Ok(found),
             [one] if matches!(one.role, Role::Category | Role::Type) => {
                 Err(self.ask(Field::PriceColumns, Fault::new(Cause::NoPriceColumn, &[]), &unused))
+            }
+            [one] if one.is_numeric() && !one.has_price_heading() => {
+                let fault = Fault::new(Cause::UnknownPriceHeading, &[&one.heading]);
+                Err(self.ask(Field::PriceColumns, fault, &found))
             }
             [_] => Ok(found),
             _ if found.iter().all(&mut is_new_type) => Ok(found),
@@ -288,9 +298,10 @@ impl<'a> Layout<'a> {
         let mut mentions =
             headed.into_iter().chain(beside).map(|mention| (mention, self.line())).chain(of_notes);
         let Some(((likely, text), line)) = mentions.next() else { return Ok(Unit::Major) };
-        let mut units = vec![likely, Unit::Major];
-        units.dedup();
-        let candidates = units.into_iter().map(Unit::described).map(|(value, label)| Candidate {
+        let likely = likely.ok_or_else(|| Fault::new(Cause::UnsupportedUnit, &[&text]).at(line))?;
+        // `x100` may multiply or divide.
+        let units = [Some(likely), (text == "100").then_some(Unit::Minor), Some(Unit::Major)];
+        let candidates = units.into_iter().flatten().map(Unit::described).map(|(value, label)| Candidate {
             field: Field::Unit,
             value: value.to_owned(),
             label: label.to_owned(),

@@ -23,8 +23,10 @@ pub(super) enum Role {
 
 const CATEGORIES: &str = "category categories class grade tier level band zone section catégorie kategorie \
     preiskategorie preisgruppe 등급 구분 구역";
-const PRICES: &str =
-    "amount price prices cost fare preis preise betrag prix 가격 금액 요금 판매가 정가 단가 관람료";
+const PRICES: &str = "amount price prices cost fare preis preise betrag prix precio prezzo preço prijs pris cena \
+    가격 금액 요금 판매가 정가 단가 관람료 입장료 価格 料金 价格 票价";
+/// Of these, only the word before them says what they are an amount of.
+const AMOUNTS: &str = "amount betrag 금액";
 pub(crate) const TOTALS: &str =
     "total totals subtotal grandtotal sum summe gesamt 합계 총계 소계 계 총합 총액";
 const TYPES: &str = "type tickettype ticketart tarif 권종 대상";
@@ -113,6 +115,26 @@ pub(super) fn role(cell: &str) -> Role {
     }
 }
 
+/// Whether a heading says that its column has prices, unlike `Remaining`, `Discount amount` and `Price (%)`.
+pub(super) fn names_prices(cell: &str) -> bool {
+    let outer = words(split_bracket(cell).0);
+    let is_ticket = |text: &str| text.is_empty() || is_among(text, "ticket seat gross net 티켓 좌석 판매");
+    let is_price =
+        |(at, word): (usize, &String)| match AMOUNTS.split(' ').find_map(|noun| word.strip_suffix(noun)) {
+            Some(stem) => is_ticket(&(outer[..at].concat() + stem)),
+            None => {
+                is_kind_of(word, PRICES)
+                    || is_among(word, "tarif tariff admission eintritt")
+                    || ["price", "preis", "preise"].iter().any(|noun| word.ends_with(noun))
+            }
+        };
+    // `incl. 19% VAT` is no percentage.
+    let is_percentage =
+        cell.match_indices('%').any(|(at, _)| !cell[..at].trim_end().ends_with(char::is_numeric));
+    let is_currency = !amount::codes(cell.trim_matches(['(', ')', '[', ']'])).is_empty();
+    !is_percentage && (is_currency || outer.iter().enumerate().any(is_price))
+}
+
 /// A heading as the name of a ticket type: `Youth` for `Youth price (EUR)` and `Price (Youth)`. May be empty.
 pub(super) fn type_name(cell: &str) -> String {
     let without_money = |text: &str| {
@@ -147,7 +169,11 @@ pub(super) fn type_words(cell: &str) -> Vec<String> {
 /// The currency sign or code in a heading such as `Price (EUR)`.
 pub(super) fn currency(cell: &str) -> Option<String> {
     words(cell).into_iter().find_map(|word| {
-        let sign = if is_among(&word, "천원 만원") { "원".to_owned() } else { word.to_uppercase() };
+        let sign = if is_among(&word, "백원 천원 만원 百원 千원 萬원 万원") {
+            "원".to_owned()
+        } else {
+            word.to_uppercase()
+        };
         let is_meant = !is_among(&word, HOMONYMS) || cell.trim_end_matches([')', ']']).ends_with(&sign);
         (is_meant && !amount::codes(&sign).is_empty()).then_some(sign)
     })

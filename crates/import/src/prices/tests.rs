@@ -181,7 +181,10 @@ fn totals_footnotes_and_columns_without_prices_are_ignored() {
         "Ticket type|Description|Price\nPrime|near|27000",
         "Prices|Hall 1\nCategory|Type|Price per seat (incl. fee)|Fee\nPrime|Recliner|27000|500\nTotal||27000|\n\
          Prime seats are in row K|",
-        "Gruppe|Wochenende\nPrime|27000",
+        "Gruppe|Eintrittspreis\nPrime|27000",
+        "Category|Weekend price (incl. 10% VAT)\nPrime|27000",
+        "Catégorie|Tarif\nPrime|27000",
+        "Category|KRW\nPrime|27000",
     ] {
         assert_variants(table, "KRW", |told| told == "Prime 27000 KRW");
     }
@@ -198,6 +201,9 @@ fn a_unit_that_the_table_mentions_is_applied_only_when_it_is_confirmed() {
         ("구분|요금|단위\nPrime|27|천원", thousands, won),
         ("Category|Price ('000 KRW)\nPrime|27", thousands, won),
         ("Category|Price (thousand won)\nPrime|27", thousands, won),
+        ("등급|요금(千원)\nPrime|27", thousands, won),
+        ("등급|요금(백원)\nPrime|270", Unit::Hundreds, won),
+        ("등급|요금(100원)\nPrime|270", Unit::Hundreds, won),
         ("등급|가격(만원)\nPrime|2.7", Unit::TenThousands, won),
         ("category|priceCents\nPrime|5000", Unit::Minor, "Prime 50.00 EUR"),
     ] {
@@ -206,9 +212,22 @@ fn a_unit_that_the_table_mentions_is_applied_only_when_it_is_confirmed() {
         assert_variants(table, currency, |told| told.contains(&asked));
         assert_eq!(mapped(table, currency, &Mapping { unit: Some(unit), ..Mapping::default() }), expected);
     }
+    assert!(told("등급;요금(백만원)\nR석;2", "KRW", None).contains("`백만원` are not supported"));
     let minor = Mapping { unit: Some(Unit::Minor), ..Mapping::default() };
     assert!(mapped("Prime;19.5", "EUR", &minor).contains("is not an amount"));
     assert!(mapped("등급;성인(만원);청소년(천원)\nR석;2;9", "KRW", &minor).contains("different units"));
+}
+
+#[test]
+fn a_lone_column_of_numbers_is_a_price_only_if_its_heading_or_the_user_says_so() {
+    let chosen = Mapping { price_columns: vec!["2".to_owned()], ..Mapping::default() };
+    for heading in ["잔여", "할인율(%)", "할인금액", "Discount %", "Tax amount", "Price (%)", "unit_amount"]
+    {
+        let table = format!("Category|{heading}\nPrime|10");
+        assert_variants(&table, "EUR", |told| told.contains("` is not a known heading of prices"));
+        let expected = if heading == "unit_amount" { "Candidates: minor" } else { "Prime 10.00 EUR" };
+        assert!(mapped(&table, "EUR", &chosen).contains(expected), "{heading}");
+    }
 }
 
 #[test]

@@ -15,6 +15,8 @@ pub enum Unit {
     Major,
     /// 5000 is 50 euros.
     Minor,
+    /// 270 is 27,000 won.
+    Hundreds,
     /// 27 is 27,000 won.
     Thousands,
     /// 2.7 is 27,000 won.
@@ -27,6 +29,7 @@ impl Unit {
         match self {
             Self::Major => digits,
             Self::Minor => 0,
+            Self::Hundreds => digits + 2,
             Self::Thousands => digits + 3,
             Self::TenThousands => digits + 4,
         }
@@ -37,33 +40,35 @@ impl Unit {
         match self {
             Self::Major => ("major", "50 is 50 euros or won"),
             Self::Minor => ("minor", "5000 is 50 euros"),
+            Self::Hundreds => ("hundreds", "270 is 27,000"),
             Self::Thousands => ("thousands", "27 is 27,000"),
             Self::TenThousands => ("ten-thousands", "2.7 is 27,000"),
         }
     }
 }
 
-/// A unit, and the text that suggests it.
-pub(super) type Mention = (Unit, String);
+/// A unit, or None for one that is not supported, and the text that suggests it.
+pub(super) type Mention = (Option<Unit>, String);
 
-const WORDS: [(Unit, &str); 2] = [
-    (Unit::Minor, "cent cents ct minor pence centimes rappen pricecents"),
-    (Unit::Thousands, "thousand thousands tsd tausend teur t€ k€ '000 ’000 '000s 000s x1000 ×1000"),
+const WORDS: [(Option<Unit>, &str); 4] = [
+    (Some(Unit::Minor), "cent cents ct ¢ minor pence centimes centavos rappen øre öre pricecents 센트"),
+    (Some(Unit::Hundreds), "hundred hundreds"),
+    (Some(Unit::Thousands), "thousand thousands tsd tausend teur t€ k€ '000 ’000 '000s 000s x1000 ×1000"),
+    (None, "million millions mio lakh lakhs"),
 ];
-const SYLLABLES: [(Unit, &str); 3] = [
-    (Unit::TenThousands, "만원 (만) 만단위 万円 万元"),
-    (Unit::Thousands, "천원 (천) 천단위 千円 千元"),
-    // Not supported, but never to be read as won without asking.
-    (Unit::Major, "백원"),
-];
+/// Korean, Japanese and Chinese powers of ten.
+const NUMERALS: &str = "십백천만억十百千万萬億";
+/// These make a unit of the numerals before them.
+const COUNTED: [&str; 8] = ["원", "엔", "円", "元", "圓", "단위", "won", "krw"];
 
 /// In a heading, every multiplier is a unit: `Price (1,000 won)`.
 pub(super) fn in_heading(text: &str) -> Option<Mention> {
     let multiplier = |number: &str| {
         let unit = match number.replace([',', '.'], "").as_str() {
-            "100" => Unit::Minor,
-            "000" | "1000" => Unit::Thousands,
-            "10000" => Unit::TenThousands,
+            "100" => Some(Unit::Hundreds),
+            "000" | "1000" => Some(Unit::Thousands),
+            "10000" => Some(Unit::TenThousands),
+            "100000" | "1000000" => None,
             _ => return None,
         };
         Some((unit, number.to_owned()))
@@ -71,7 +76,11 @@ pub(super) fn in_heading(text: &str) -> Option<Mention> {
     let mut numbers = text.split(|c: char| !c.is_ascii_digit() && c != ',' && c != '.');
     spelt_out(text, true)
         .or_else(|| numbers.find_map(multiplier))
-        .or_else(|| words(text).into_iter().find(|word| word == "k").map(|word| (Unit::Thousands, word)))
+        .or_else(|| {
+            words(text).into_iter().find(|word| word == "k").map(|word| (Some(Unit::Thousands), word))
+        })
+        // Stripe's name for a price in cents.
+        .or_else(|| words(text).concat().contains("unitamount").then(|| (Some(Unit::Minor), text.to_owned())))
 }
 
 /// In a title or footnote, `1,000원` is more often a fee.
@@ -84,13 +93,31 @@ pub(super) fn in_note(text: &str) -> Option<Mention> {
 
 fn spelt_out(text: &str, after_digits: bool) -> Option<Mention> {
     let known = |word: String| Some((WORDS.iter().find(|(_, known)| is_among(&word, known))?.0, word));
-    words(text).into_iter().find_map(known).or_else(|| {
-        let compact = folded(text).replace(' ', "");
-        let occurs = |term: &&str| {
-            compact
-                .match_indices(term)
-                .any(|(at, _)| after_digits || !compact[..at].ends_with(char::is_numeric))
-        };
-        SYLLABLES.iter().find_map(|(unit, terms)| Some((*unit, terms.split(' ').find(occurs)?.to_owned())))
-    })
+    words(text)
+        .into_iter()
+        .find_map(known)
+        .or_else(|| in_numerals(&folded(text).replace(' ', ""), after_digits))
+}
+
+/// `천원`, `千원` or `(만)`, in text without spaces.
+fn in_numerals(text: &str, after_digits: bool) -> Option<Mention> {
+    let is_numeral = |c: char| NUMERALS.contains(c);
+    let mut rest = text;
+    while let Some(at) = rest.find(is_numeral) {
+        let (before, from) = rest.split_at(at);
+        rest = from.trim_start_matches(is_numeral);
+        let numerals = &from[..from.len() - rest.len()];
+        let counted = COUNTED.into_iter().find(|counted| rest.starts_with(counted));
+        let is_bracketed = before.ends_with(['(', '[', '（']) && rest.starts_with([')', ']', '）']);
+        if (counted.is_some() || is_bracketed) && (after_digits || !before.ends_with(char::is_numeric)) {
+            let unit = match numerals {
+                "백" | "百" => Some(Unit::Hundreds),
+                "천" | "千" => Some(Unit::Thousands),
+                "만" | "万" | "萬" => Some(Unit::TenThousands),
+                _ => None,
+            };
+            return Some((unit, format!("{numerals}{}", counted.unwrap_or(""))));
+        }
+    }
+    None
 }

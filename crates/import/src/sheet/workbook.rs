@@ -1,7 +1,7 @@
 //! Reads a sheet of an xlsx workbook as tab-separated text with a line for each row.
 
 use std::fmt::Display;
-use std::io::{self, Cursor, Read};
+use std::io::{Cursor, Read};
 
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
 use zip::ZipArchive;
@@ -14,6 +14,7 @@ const MOST_UNPACKED: u64 = 64 * MB as u64;
 /// For each part that calamine keeps in memory. It streams only worksheets.
 const MOST_LOADED: u64 = 8 * MB as u64;
 const MOST_STYLE_COPIES: usize = 512 * MB;
+const MOST_PATH_COPIES: u64 = 128 * MB as u64;
 const MOST_PARTS: usize = 2_000;
 const MOST_SHEETS: usize = 100;
 
@@ -55,13 +56,14 @@ pub(super) fn read(bytes: &[u8], chosen: Option<&str>, field: Field) -> Result<S
     }
 }
 
-/// Unpacks every part once without keeping it, because the sizes that an archive declares may be false.
+/// Unpacks one part at a time, because the sizes that an archive declares may be false.
 fn check_archive(bytes: &[u8]) -> Result<(), Fault> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(broken)?;
     if archive.len() > MOST_PARTS {
         return Err(too_large());
     }
     let (mut left, mut is_xlsx, mut format) = (MOST_UNPACKED, false, "ZIP");
+    let (mut sheets, mut links) = (0, 0);
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(broken)?;
         let (name, size) = (String::from_utf8_lossy(part.name_raw()).to_lowercase(), part.size());
@@ -70,13 +72,16 @@ fn check_archive(bytes: &[u8]) -> Result<(), Fault> {
             return Err(too_large());
         }
         left -= size;
-        let (mut part, mut styles) = (part.take(size + 1), Vec::new());
-        let unpacked = if name.ends_with("styles.xml") {
-            io::copy(&mut part, &mut styles)
-        } else {
-            io::copy(&mut part, &mut io::sink())
-        };
-        if unpacked.map_err(broken)? > size || style_copies(&styles) > MOST_STYLE_COPIES {
+        let mut content = Vec::new();
+        if part.take(size + 1).read_to_end(&mut content).map_err(broken)? as u64 > size
+            || (name.ends_with("styles.xml") && style_copies(&content) > MOST_STYLE_COPIES)
+        {
+            return Err(too_large());
+        }
+        // calamine copies a relationship's target for each sheet. The part that lists them can have any name.
+        sheets = sheets.max(sheet_entries(&content));
+        links = links.max(if name.ends_with(".rels") { size } else { 0 });
+        if sheets * links > MOST_PATH_COPIES {
             return Err(too_large());
         }
         match name.as_str() {
@@ -95,6 +100,14 @@ fn style_copies(styles: &[u8]) -> usize {
     let text = String::from_utf8_lossy(styles);
     let formats = text.split_once("cellXfs").map_or("", |(_, formats)| formats);
     (formats.matches("<xf").count() + formats.matches(":xf").count()).saturating_mul(styles.len())
+}
+
+/// An upper bound of the `sheet` elements, with any namespace prefix.
+fn sheet_entries(xml: &[u8]) -> u64 {
+    let is_entry = |[start, name @ .., end]: &&[u8; 7]| {
+        matches!(start, b'<' | b':') && name == b"sheet" && !end.is_ascii_alphabetic()
+    };
+    xml.array_windows().filter(is_entry).count() as u64
 }
 
 fn has_values(workbook: &mut Workbook<'_>, name: &str) -> Result<bool, Fault> {

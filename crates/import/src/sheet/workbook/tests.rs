@@ -101,7 +101,10 @@ fn workbooks_that_would_fill_the_memory_are_refused() {
     let styles =
         format!("<styleSheet>{}<cellXfs>{}</cellXfs></styleSheet>", " ".repeat(MB), "<xf/>".repeat(999));
     let far_right = String::from_iter((1..999).map(|row| format!(r#"<c r="XFD{row}"><v>1</v></c>"#)));
+    let entries = format!("<sheets>{}</sheets>", r#"<x:sheet r:id="r0"/>"#.repeat(2_000));
+    let link = format!(r#"<Relationship Id="r0" Target="{}"/>"#, "x".repeat(MB / 8));
     for bytes in [
+        workbook(&[("Hall", "")], &[("xl/book.xml", &entries), ("xl/_rels/book.xml.rels", &link)]),
         with_strings("", 9 * MB),
         with_strings(&r#"<c t="s"><v>0</v></c>"#.repeat(10_000), MB),
         workbook(&[("Hall", "")], &[("xl/styles.xml", &styles)]),
