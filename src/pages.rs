@@ -141,6 +141,8 @@ fn filled(name: &'static str, settings: &Pages) -> File {
     }
     for (name, value) in [
         ("payment-url", settings.payment_url.as_str()),
+        ("sign-in-url", &settings.sign_in_url),
+        ("waitlist-url", &settings.waitlist_url),
         ("continue-url", &settings.continue_url),
         ("gate-sites", &settings.gate_sites),
         ("organiser", &settings.organiser),

@@ -13,6 +13,7 @@ import { DISCOUNTS, amountsOf, format, totalOf } from "./prices.mjs";
 import { CARDS, Provider } from "./provider.mjs";
 import { REPORTING_MARGIN_MS, Settlement } from "./settlement.mjs";
 import { Usher, UsherError } from "./usher.mjs";
+import { Waitlist } from "./waitlist.mjs";
 
 /** @typedef {import("./http.mjs").Incoming} Incoming */
 
@@ -27,14 +28,18 @@ const TRANSFER_MS = 3_600_000;
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const OPENING = /^[a-z0-9][a-z0-9-]{0,63}$/;
 const JWT = /^[\w-]+\.[\w-]+\.[\w-]+$/;
+const TICKET = /^[0-9a-f]{64}$/;
+const EMAIL = /^[^\s@\p{C}]{1,64}@[^\s@\p{C}]{1,189}$/u;
 const DISCOUNT = [...DISCOUNTS.keys()];
 
 const orders = new Orders(join(DATA_DIR, "orders.db"));
 const provider = new Provider(join(DATA_DIR, "provider.db"));
+const waitlist = new Waitlist(join(DATA_DIR, "waitlist.db"));
 const usher = new Usher(USHER, MERCHANT_KEY);
 const settlement = new Settlement(orders, usher, provider);
 const webhook = new Webhook(WEBHOOK_SECRET);
 const page = readFileSync(new URL("shop.html", import.meta.url));
+const waitlistPage = readFileSync(new URL("waitlist.html", import.meta.url));
 
 /** @param {string} reference */
 function orderOf(reference) {
@@ -103,17 +108,37 @@ function providerCallback(request) {
   if (order) void settlement.advance(order);
 }
 
+/** @param {Incoming} request */
+async function addContact(request) {
+  const { email, ...visitor } = fieldsOf(request, { opening: OPENING, ticket: TICKET, email: EMAIL });
+  const { state } = await usher.ticket(visitor).catch((error) => {
+    throw error instanceof UsherError && error.status === 404 ? new Refusal(404, "There is no such queue ticket") : error;
+  });
+  // If their turn has come meanwhile, usher's page says so.
+  if (state === "waiting" && !waitlist.add({ ...visitor, email })) throw new Refusal(409, "This queue ticket has too many addresses");
+  return { back: `${USHER}/openings/${visitor.opening}` };
+}
+
+/**
+ * Replace `console.log` with your mail service. The link grants nothing: the place belongs to the visitor's browser.
+ * @param {{opening: string, ticket: string, enter_by: string}} admitted
+ */
+const announceTurn = (admitted) => waitlist.notify(admitted, async (email) => {
+  console.log(`mail to ${email}: It is your turn. Open ${USHER}/openings/${admitted.opening} in the browser that you queued with, by ${admitted.enter_by}.`);
+});
+
 /**
  * Stores the refund before responding, and pays it afterwards: a slow response would delay the opening's next webhook.
  * @param {Incoming} request
  */
-function usherWebhook({ text, headers }) {
+async function usherWebhook({ text, headers }) {
   let event;
   try {
-    event = /** @type {{type: string, data: {opening: string, booking: string, refund?: string | null}}} */ (webhook.verify(text, headers));
+    event = /** @type {{type: string, data: any}} */ (webhook.verify(text, headers));
   } catch {
     throw new Refusal(401, "Invalid signature");
   }
+  if (event.type === "visitor.admitted") return announceTurn(event.data);
   if (event.type !== "refund.due" && event.type !== "booking.cancelled") return;
   const { opening, booking, refund } = event.data;
   const order = refund && settlement.noteRefund(opening, { booking, refund });
@@ -151,6 +176,8 @@ const server = serve({
   "GET /pay": () => page,
   "POST /checkout": checkout,
   "POST /pay": pay,
+  "GET /waitlist": () => waitlistPage,
+  "POST /waitlist": addContact,
   "POST /provider": providerCallback,
   "POST /usher": usherWebhook,
   ...demonstration,
@@ -160,4 +187,5 @@ const site = `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (
 console.log(`the shop is open at ${site}`);
 void every(retryMs, () => settlement.retry());
 void every(retryMs * 15, () => settlement.reconcile());
+void every(3_600_000, async () => waitlist.deleteExpired());
 void every(250, () => provider.sendCallbacks(`${site}/provider`));

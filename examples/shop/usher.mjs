@@ -75,6 +75,11 @@ export class Usher {
     return dataOf(this.#merchant.DELETE(PAYMENT, { params: { path: { opening, hold, payment } } }));
   }
 
+  /** @param {{opening: string, ticket: string}} path */
+  ticket(path) {
+    return dataOf(this.#merchant.GET("/v1/openings/{opening}/tickets/{ticket}", { params: { path } }));
+  }
+
   /** @param {Order} order */
   book({ opening, booking, hold, charge, reference, paid }) {
     const body = { hold, payment_reference: charge ?? reference, paid };

@@ -81,8 +81,9 @@ export class Hall {
     /** Whether rows are known apart only with their zone's name. */
     this.manyZones = new Set(this.rows.map((row) => row.zone)).size > 1;
     this.kinds = [...new Set(this.seats.map(({ kind }) => kind))].filter(Boolean);
+    const amount = (at) => this.categories[at].price?.amount ?? 0;
     /** The categories that seats have, the dearest first. */
-    this.used = [...new Set(this.seats.map(({ category }) => category))].sort((a, b) => this.categories[a].tone - this.categories[b].tone);
+    this.used = [...new Set(this.seats.map(({ category }) => category))].sort((a, b) => amount(b) - amount(a) || a - b);
     /** Whether it is looked at section by section. */
     this.isLarge = this.seats.length > LARGE && this.sections.length > 1;
   }

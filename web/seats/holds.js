@@ -38,6 +38,9 @@ export class Holds {
   /** Those that wait for a slow payment, and outlast the visit. */
   get slow() { return this.live.filter(({ payBy }) => payBy); }
 
+  /** Whether the current queue ticket has had one, whatever became of it. */
+  get hadSlowPayment() { return this.session.recall("slow-payment") === true; }
+
   #keep() {
     this.session.remember("holds", this.all.map(({ hold, secret, body, bookingId, code, wasPaying, paymentId }) => (
       { hold, secret, body, bookingId, code, wasPaying, paymentId })));
@@ -70,6 +73,7 @@ export class Holds {
   #told(kept, { state, showing, seats, places, expires_at: expiresAt, pay_by: payBy, extensions_left: left, paying, as_of: asOf }) {
     Object.assign(kept, { state, showing, seats, places, expiresAt, payBy, paying: paying ?? kept.paying, asOf: asOf ?? kept.asOf });
     this.extensionsLeft = left ?? this.extensionsLeft;
+    if (payBy && kept.secret === this.session.secret) this.session.remember("slow-payment", true);
     if (kept.wasPaying || !(paying || payBy)) return;
     kept.wasPaying = true;
     this.#keep();

@@ -66,6 +66,7 @@ export class SeatWindow {
   get holding() { return this.#holds.live.length > this.#holds.slow.length; }
   get hasHolds() { return this.#holds.all.some(({ state }) => ["live", "unknown"].includes(state)); }
   get awaitsPayment() { return this.#holds.slow.length > 0; }
+  get hadSlowPayment() { return this.#holds.hadSlowPayment; }
   /** Whether it is not known yet what has become of a payment. */
   get isLoading() { return this.#holds.all.some(({ wasPaying, state, booking }) => wasPaying && !booking && ["unknown", "booked"].includes(state)); }
   get booked() { return this.#holds.booked.filter((kept) => !this.#isCancelled(kept)); }
@@ -79,8 +80,9 @@ export class SeatWindow {
   /** A cancelled showing's bookings are void at once, though the server cancels them one by one. */
   #isCancelled({ booking, showing }) { return booking.state === "cancelled" || Boolean(this.auditorium.showingOf(showing)?.cancelled); }
 
-  /** A visitor who gets in line again is done with cancelled bookings. */
-  forgetCancelled() {
+  /** A visitor who gets in line again keeps their tickets, but is done with cancelled bookings. */
+  startOver() {
+    this.#chooses = true;
     this.#holds.booked.filter((kept) => this.#isCancelled(kept)).forEach((kept) => this.#holds.forget(kept));
     this.#holds.found = [];
     this.#holds.forgetLost();
@@ -150,7 +152,7 @@ export class SeatWindow {
     if (this.scene !== "inside") return { name: "" };
     const isOpen = this.status.state !== "closed";
     const chooses = (this.#chooses && isOpen) || !this.own;
-    const next = chooses ? this.own && this.words.mySeats : isOpen && this.#room > 0 && this.words.chooseMore;
+    const next = chooses ? this.own && this.words.mySeats : isOpen && this.room > 0 && this.words.chooseMore;
     const second = next ? { does: "turnOver", text: next } : null;
     const kept = this.#holds.live.at(-1);
     if (chooses || !kept) return { name: chooses ? "map" : "mine", second };
@@ -207,7 +209,7 @@ export class SeatWindow {
     const better = fitting && orphans(fitting, auditorium.isFree).length === 0 ? fitting : null;
     this.map?.suggest?.(this.#clash.instead ?? better ?? []);
     panels.choice({
-      words, tag, hall, busy: checkout.busy, chosen: this.#chosen, fareOf: (seat) => this.#fareOf(seat), orphans: left, instead: better, most: this.#room,
+      words, tag, hall, busy: checkout.busy, chosen: this.#chosen, fareOf: (seat) => this.#fareOf(seat), orphans: left, instead: better, most: this.room,
       asksWheelchair: this.#chosen.some(({ kind }) => RESERVED.includes(kind)),
       remove: (seat) => this.#toggle(seat),
       setType: (seat, type) => {
@@ -218,7 +220,7 @@ export class SeatWindow {
       hold: () => this.#hold({ seats: this.#chosen.map(({ id }) => id), ...this.#ticketTypes, ...this.#wheelchair }),
     });
     this.prices.render({ words, tag, hall });
-    this.best.render({ words, hall, most: this.#room, busy: checkout.busy });
+    this.best.render({ words, hall, most: this.room, busy: checkout.busy });
   }
 
   /** Draws the hall, or the section that is looked at, where it is another one; and
@@ -239,12 +241,11 @@ export class SeatWindow {
       if (!asSections) this.map.makeCurrent(nearest(this.map.seats, hall.focus));
     }
     this.#drawn = { hall, section: this.#section, tag, only, fares: hall.fares };
-    $("zoom-whole").hidden = asSections;
     for (const [id, text] of [["zoom-in", words.zoomIn], ["zoom-out", words.zoomOut]]) {
       $(id).hidden = asSections;
       $(id).lastElementChild.textContent = text;
     }
-    say($("zoom-whole"), words.whole);
+    say($("zoom-whole"), asSections ? null : words.whole);
     say($("map-help"), asSections ? words.tapSection : words.mapHelp);
     if (asSections) return this.map.render({ words, tag, only, isFree });
     this.map.name(words);
@@ -298,9 +299,9 @@ export class SeatWindow {
   }
 
   /** How many more seats the visitor may have. */
-  get #room() {
+  get room() {
     const had = [...this.#holds.live, ...this.booked].flatMap(({ seats }) => seats).length;
-    return Math.max(this.status.rules.max_seats - had, 0);
+    return Math.max((this.status?.rules.max_seats ?? 0) - had, 0);
   }
 
   /** A chosen seat's ticket type and price: the default, unless one that is still sold was picked. */
@@ -403,7 +404,7 @@ export class SeatWindow {
       this.notice(words.notFree(this.#name(seat), this.#stateText(seat, state)));
     } else if (state !== "free") {
       this.say(words.notFree(this.#name(seat), words.states[state]));
-    } else if (this.#chosen.length >= this.#room) {
+    } else if (this.#chosen.length >= this.room) {
       this.notice(words.enough(this.status.rules.max_seats));
     } else {
       this.#chosen = [...this.#chosen, seat];

@@ -3,9 +3,9 @@
 // the page's head.
 
 /**
- * The address of `name`, `payment` or `continue`, filled with what it asks for;
+ * The address of `name`, filled with what it asks for;
  * null where the organiser has none.
- * @param {"payment" | "continue"} name
+ * @param {"payment" | "continue" | "sign-in" | "waitlist"} name
  * @param {Record<string, string | number | undefined>} values
  * @returns {string | null}
  */

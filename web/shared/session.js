@@ -107,6 +107,9 @@ export class Session {
 
   get hasClaim() { return this.#claim !== null; }
 
+  /** Whether this device has joined with a claim. The next one then needs a fresh claim to count as the same person's. */
+  get wasSignedIn() { return this.recall("signed-in") === true; }
+
   /** Finds this device's secret, or makes one; of two tabs that start at
    * once, both use the one that was stored last. */
   async begin() {
@@ -127,6 +130,8 @@ export class Session {
   async beginAnew() {
     store(this.key, base64url(crypto.getRandomValues(new Uint8Array(32))));
     this.forget("missed");
+    this.forget("waitlisted");
+    this.forget("slow-payment");
     await this.begin();
   }
 
@@ -227,6 +232,7 @@ export class Session {
     const body = this.hasClaim ? { claim: this.#claim } : {};
     try {
       const joined = await this.command("PUT", "", { mine: false, body, onTrouble });
+      if (body.claim) this.remember("signed-in", true);
       this.#claim = null;
       return joined;
     } catch (problem) {
@@ -238,7 +244,8 @@ export class Session {
   enter(onTrouble) { return this.command("PUT", "/entry", { onTrouble }); }
   leaveWindow(onTrouble) { return this.command("DELETE", "/entry", { onTrouble }); }
   heartbeat() { return this.request("POST", `${this.place}/presence`, { mine: true }); }
-  history() { return this.request("GET", `${this.place}/history`, { mine: true, fresh: true }); }
+  joinWaitlist(onTrouble) { return this.command("PUT", "/waitlist", { onTrouble }); }
+  history(after) { return this.request("GET", `${this.place}/history${after ? `?after=${encodeURIComponent(after)}` : ""}`, { mine: true, fresh: true }); }
   receipt() { return this.command("POST", "/receipt", { body: {} }); }
   receiptKeys() { return this.request("GET", "/.well-known/usher-receipts.json"); }
   draw() { return this.request("GET", `${this.base}/draw`); }

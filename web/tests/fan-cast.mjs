@@ -39,7 +39,7 @@ async function fan(service, opening, { until = "admitted", holds = [], enters = 
   if (enters) await asks("PUT", `${place}/entry`);
   const held = holds.map((seats) => ({ hold: randomUUID(), secret, body: { showing: "evening", seats } }));
   for (const { hold, body } of held) await asks("PUT", `holds/${hold}`, body);
-  return { opening, secret, held, leaves: () => asks("DELETE", `${place}/entry`) };
+  return { opening, place, secret, held, leaves: () => asks("DELETE", `${place}/entry`) };
 }
 
 /** Two openings, one open and one with a lobby, and their fans. No deadline can pass during a test. @param {any} service */

@@ -8,7 +8,9 @@ import { total } from "../seats/choice.js";
 import { Fares } from "../seats/fares.js";
 import { Hall } from "../seats/hall.js";
 import { seatList } from "../seats/seat-names.js";
+import { fitted } from "../seats/section-map.js";
 import { period } from "../seats/showings.js";
+import { Refusal } from "../waiting-room/refusal.js";
 import { scene } from "../waiting-room/scene.js";
 
 const won = (/** @type {number} */ amount) => ({ amount, currency: "KRW" });
@@ -71,4 +73,42 @@ test("neither the estimate nor the chance promises what cannot happen", () => {
   assert.match(waiting(17).label, /^Sales end on .*, probably before your turn/);
   assert.deepEqual(waiting(1, { hasOtherShowings: true }).facts[0], ["A seat left in any showing", "almost sure"]);
   assert.doesNotMatch(String(waiting(1, { isShowingGone: true }).facts), /almost sure/);
+});
+
+const actions = (/** @type {object} */ model) => [shown(model).action?.does, shown(model).second?.does].filter(Boolean).join(" ");
+
+test("a refusal offers only the ways in that exist", () => {
+  assert.equal(actions({ refused: "source-limit", canSignIn: true, mayDefer: true }), "signIn defer");
+  assert.equal(actions({ refused: "source-limit" }), "join");
+  assert.equal(actions({ refused: "source-blocked" }), "");
+  assert.doesNotMatch(shown({ refused: "source-blocked" }).text, /sign in/);
+  for (const refused of ["source-blocked", "not-in-group", "claim-needed", "claim-refused"]) assert.equal(actions({ refused, canSignIn: true }), "signIn", refused);
+  assert.equal(actions({ refused: "already-served", canSignIn: true }), "");
+});
+
+test("a customer can get in line again under the limit, with a fresh claim if they had one, unless they were removed", () => {
+  const customer = { status: { state: "open", title: "Film", rules: { rejoin: true } }, ticket: { state: "done" }, booked: true, room: 1 };
+  const member = { ...customer, wasSignedIn: true, canSignIn: true };
+  assert.deepEqual([customer, { ...customer, room: 0 }, member, { ...member, hasClaim: true }, { ...member, canSignIn: false }].map(actions), ["again", "", "signIn", "again", ""]);
+  const removed = { ...customer, removedFor: "Resale" };
+  assert.deepEqual([shown(removed).name, actions(removed)], ["done", ""]);
+  assert.match(shown(removed).text, /does not cancel a booking. Reason: Resale$/);
+  assert.equal(actions({ ...member, ticket: { state: "spent" }, booked: false, removedFor: "Resale" }), "");
+});
+
+test("a refusal ends when its phase starts, but not when that is postponed", () => {
+  const refusal = new Refusal({ remember() {}, recall: () => null, forget() {} }, () => assert.fail("joined unasked"));
+  const after = (/** @type {number} */ now, /** @type {number} */ next) => {
+    refusal.follow({ state: "open", server_time: hours(now), rules: { next_phase_at: hours(next) } });
+    return refusal.kind;
+  };
+  after(0, 1);
+  refusal.note({ kind: "not-in-group", document: { retry_at: hours(1) } });
+  assert.deepEqual([after(0.5, 2), after(2, 2), after(2, 5)], ["not-in-group", "not-in-group", null]);
+});
+
+test("a section shows the lines that fit, and no label covers another", () => {
+  const lines = ["A1", "₩132,000", "498 left"];
+  const areas = [[0, 80, 40], [100, 80, 28], [200, 30, 40], [300, 8, 8], [308, 8, 8]].map(([x, width, height]) => ({ x, y: 0, width, height }));
+  assert.deepEqual(fitted(areas.map((area) => ({ area, lines }))).map(({ length }) => length), [3, 2, 1, 1, 0]);
 });

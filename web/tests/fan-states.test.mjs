@@ -34,6 +34,8 @@ const START = {
 const FANS = Object.keys(START).flatMap((names) => names.split(" "));
 const ALL = FANS.join(" ");
 const CANCELLED = "This showing is cancelled.";
+const RELEASED = "Your seats are no longer held";
+const REASON = "<b>Automated</b> joins";
 const NO_COUNTS = ["Sold out", ...[19, 20, 21, 22, 23, 24].map((count) => `${count} left`)];
 
 /** @type {any} */
@@ -80,7 +82,7 @@ const TABLE = {
       "browsing lobby waiting called choosing holding": { anew: true, news: [`${CANCELLED} Please choose another showing.`], shows: ["Lumen Sinchon"], hides: NO_COUNTS },
       choosing: { can: "" },
       holding: { can: "", news: ["Your hold on C1 was released."] },
-      "paying absent": { anew: true, scene: "left", can: "again", news: [CANCELLED, "was released", "you get your money back"] },
+      "paying absent": { anew: true, scene: "left", can: "again", news: [RELEASED, CANCELLED, "was released", "you get your money back"], hides: ["You have left"] },
       "booked friend": { anew: true, can: "again", news: [CANCELLED, "This booking was cancelled."], shows: ["The organiser refunds what you paid."] },
     },
   },
@@ -88,6 +90,7 @@ const TABLE = {
     act: inBoth("PATCH", "showings/late", { cancelled: true }),
     cells: {
       "browsing lobby waiting called choosing holding": { anew: true, hides: NO_COUNTS },
+      "paying absent": { anew: true, news: [CANCELLED, "was released", "you get your money back"] },
       "browsing lobby waiting called choosing holding paying absent": { scene: "called-off", can: "", news: ["This event is cancelled"] },
       "booked friend": { can: "" },
     },
@@ -106,6 +109,21 @@ const TABLE = {
       "choosing holding": { scene: "inside", can: "choose" },
       "paying absent": { scene: "left", can: "again", news: ["was released"] },
       "booked friend": { can: "again", news: ["This booking was cancelled."] },
+    },
+  },
+  "remove the visitors": {
+    // From the back, so that nobody moves up. `booked` has no live ticket, and stays as before.
+    act: async ({ fans: { lobby, waiting, called, choosing, holding, booked } }) => {
+      let answer;
+      for (const { opening, place } of [lobby, booked, waiting, called, choosing, holding]) {
+        answer = await service.operate("DELETE", `${opening}/${place}?reason=${encodeURIComponent(REASON)}`);
+        await known(service, opening, `/${place}`, (/** @type {any} */ { state } = {}) => ["spent", "done"].includes(state));
+      }
+      return answer;
+    },
+    isPolled: true,
+    cells: {
+      "lobby waiting called choosing holding": { anew: true, scene: "removed", can: "again", news: ["The organiser removed you from the line", `Reason: ${REASON}`] },
     },
   },
   "cancel a seat": {
@@ -131,7 +149,7 @@ const TABLE = {
   },
   "release unpaid holds": {
     act: async ({ fans }) => { await release(fans.paying); return release(fans.absent); }, isPolled: true,
-    cells: { "paying absent": { anew: true, scene: "left", can: "", news: ["was released", "you get your money back"] } },
+    cells: { "paying absent": { anew: true, scene: "left", can: "", news: [RELEASED, "was released", "you get your money back"], hides: ["You have left"] } },
   },
   "cancel the booking": {
     act: ({ booking }) => service.operate("DELETE", booking), isPolled: true,
@@ -143,6 +161,7 @@ const TABLE = {
 const SALES = {
   "an event that changes and is then cancelled": [
     ["message", "postpone", "relocate", "reprice", "move", "pause"], ["resume", "cancel the showing"], ["cancel the event"], ["sell the showing again"],
+    ["remove the visitors"],
   ],
   "a sale that the box office corrects and that then closes": [
     ["cancel a seat", "replace the code", "drain"], ["send the new link", "close"], ["release unpaid holds", "cancel the booking"],
@@ -202,6 +221,11 @@ for (const [story, rounds] of Object.entries(SALES)) {
       for (const name of present) await tabs[name].reload();
       await tabs.absent.goto(`${service.base}/openings/${given.opening}`);
       await check(`reloaded after "${actions.join('", "')}"`);
+      if (actions.includes("remove the visitors")) {
+        await looksWell(tabs.waiting, "removed");
+        await tabs.waiting.click("#why");
+        await tabs.waiting.locator("#story li", { hasText: `Reason: ${REASON}` }).waitFor();
+      }
       if (!actions.includes("cancel the showing")) continue;
       for (const name of ["waiting", "paying", "booked"]) await looksWell(tabs[name], `cancelled-${name}`);
     }

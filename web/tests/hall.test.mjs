@@ -130,6 +130,8 @@ test("a large hall opens as sections with what they cost and what is left, and a
   await looksWell(page, "sections-desktop");
   const sections = await page.locator("#map .section").evaluateAll((all) => all.map((section) => section.getAttribute("aria-label")));
   assert.deepEqual(sections.slice(0, 2), ["Block 1, front, ₩50,000, 200 left", "Block 1, standard, ₩30,000, 800 left"]);
+  await page.locator("#map .section-label", { hasText: "Block 1₩30,000800 left" }).waitFor();
+  assert.ok(await page.isHidden("#zoom-whole"));
   await page.locator("#map .section").nth(1).focus();
   await page.keyboard.press("Enter");
   await page.waitForSelector("#map [data-seat='1-6-1'][data-state=free]", { state: "attached" });

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { joins, known } from "./console.mjs";
 import { twoHalls } from "./halls.mjs";
 import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 import { Relay, kill, receiverAt, startShop, until } from "./shop-rig.mjs";
@@ -19,6 +20,7 @@ before(async () => {
   await site.listen();
   service = await Service.start({
     USHER_PAGES__PAYMENT_URL: `${site.base}/pay?opening={opening}&hold={hold}&payment={payment}`,
+    USHER_PAGES__WAITLIST_URL: `${site.base}/waitlist?opening={opening}&ticket={ticket}`,
     USHER_WEBHOOKS__RECEIVERS: receiverAt(site.base),
   });
   shop = await startShop(directory, service.base);
@@ -140,5 +142,37 @@ test("a bank that is slower than the hold's time leads to a booking", async () =
   await booking(page);
   const { seats } = await order(opening, "booked");
   assert.deepEqual(seats, ["G7", "G8"]);
+  await done(context);
+});
+
+test("a visitor on the waitlist closes the page, and the shop tells them when a seat comes back", async () => {
+  const policy = { payment: "merchant", only_while_seats_last: true, waitlist_enter_within_s: 3_600, enter_within_s: 3_600 };
+  const opening = await service.schedule({ opensInS: 0, policy });
+  const [buyer, hold] = [await joins(service, opening), randomUUID()];
+  await known(service, opening, `/tickets/${buyer.ticket}`, ({ state }) => state === "admitted");
+  await buyer.asks("PUT", `tickets/${buyer.ticket}/entry`);
+  await buyer.asks("PUT", `holds/${hold}`, { showing: "evening", seats: ["G6", "G7", "G8"] });
+  const { booking } = await service.settle(opening, hold);
+
+  const context = await visitor(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
+  const page = await open(context, `${service.base}/openings/${opening}`);
+  await scene(page, "sold-out");
+  await page.click("[data-does=join]");
+  await page.waitForSelector("[data-does=waitlist]");
+  await looksWell(page, "waitlist-offer-phone");
+  await page.click("[data-does=waitlist]");
+  await page.fill("[name=email]", "kim@example.com");
+  assert.match(new URL(page.url()).search + new URL(page.url()).hash, /^\?opening=[\w-]+&ticket=[0-9a-f]{64}$/);
+  await looksWell(page, "waitlist-shop-phone");
+  await page.click("button");
+  await page.locator("#live", { hasText: "이 페이지를 닫아도 됩니다" }).waitFor({ state: "attached" });
+  await looksWell(page, "waitlisted-phone");
+  await page.close();
+
+  let printed = "";
+  shop.child.stdout.on("data", (text) => { printed += text; });
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  const link = await until(async () => /mail to kim@example.com: .* Open (\S+) /.exec(printed)[1]);
+  await scene(await open(context, link), "turn");
   await done(context);
 });

@@ -10,7 +10,10 @@ import { called, countdown, number } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);
 /** Scenes that have nothing to do with seats any more, or not yet. */
-const WITHOUT = ["loading", "missing", "moved", "called-off", "left", "spent", "draining", "inside-elsewhere", "claim-needed", "claim-refused"];
+const WITHOUT = [
+  "loading", "missing", "moved", "called-off", "left", "spent", "draining", "inside-elsewhere", "claim-needed", "claim-refused",
+  "not-in-group", "source-limit", "source-blocked", "deferred", "removed",
+];
 
 export class HallView {
   constructor(auditorium, changes) {

@@ -22,6 +22,7 @@ export class Place {
   ticket = null;
   /** The serving number when the ticket was asked for; null: not known yet. */
   served = null;
+  isWaitlistRefused = false;
   #roseAt = -Infinity;
   #status = null;
   #asking = null;
@@ -57,8 +58,27 @@ export class Place {
   /** How many turns were missed, as far as this device saw it. */
   get missed() { return this.session.recall("missed") ?? 0; }
 
+  /** The ticket's document does not say so, so this device remembers it. */
+  get isWaitlisted() { return this.session.recall("waitlisted") === true; }
+
+  async joinWaitlist(onTrouble) {
+    try {
+      const { as_of: asOf } = await this.session.joinWaitlist(onTrouble);
+      this.session.remember("waitlisted", true);
+      this.isWaitlistRefused = false;
+      this.told({ as_of: asOf });
+    } catch (problem) {
+      this.isWaitlistRefused = problem.kind === "no-waitlist";
+      throw problem;
+    }
+  }
+
   #take(ticket) {
-    if (this.ticket?.state === "admitted" && ticket.state === "away") this.session.remember("missed", this.missed + 1);
+    // A visitor on the waitlist is away only after missing their turn, which takes them off it.
+    if (ticket.state === "away" && (this.ticket?.state === "admitted" || this.isWaitlisted)) {
+      this.session.remember("missed", this.missed + 1);
+      this.session.forget("waitlisted");
+    }
     this.ticket = { ...this.ticket, ...ticket };
     this.onTicket();
   }

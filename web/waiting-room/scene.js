@@ -2,6 +2,7 @@
 // status, the own ticket, and whether a request is under way.
 
 import { aheadNow } from "./place.js";
+import { BY_PHASE } from "./refusal.js";
 import { called, clock, localMoment, number, span } from "../shared/words.js";
 
 const OVER = { done: ["doneTitle", "doneText"], left: ["leftTitle", "leftText"], spent: ["spentTitle", "spentText"] };
@@ -10,22 +11,28 @@ export const REFUSED = {
   full: ["fullTitle", "fullText"],
   "claim-needed": ["claimNeededTitle", "claimNeededText"],
   "claim-refused": ["claimRefusedTitle", "claimRefusedText"],
+  "not-in-group": ["presaleTitle", "presaleText"],
+  "source-limit": ["sourceLimitTitle", "sourceLimitText"],
+  "source-blocked": ["sourceBlockedTitle", "sourceBlockedText"],
   "already-served": ["servedTitle", "servedText"],
   "inside-elsewhere": ["elsewhereTitle", "elsewhereText"],
   "too-many-tickets": ["manyTicketsTitle", "manyTicketsText"],
   "subjects-destroyed": ["closedTitle", "closedText"],
 };
+/** Refusals that a fresh claim can lift. */
+const BY_CLAIM = ["claim-needed", "claim-refused", "not-in-group", "source-limit", "source-blocked"];
 /** What the screen's light tells from afar: a poster, wait, your move; else it stands still. */
 const LIGHT = {
   before: "poster", lobby: "poster", drawing: "poster", drawn: "poster", done: "poster",
-  loading: "calm", waiting: "calm", away: "calm", paying: "calm",
+  loading: "calm", waiting: "calm", away: "calm", paying: "calm", deferred: "calm", waitlisted: "calm",
   open: "move", turn: "move", inside: "move",
 };
 const BEFORE = ["scheduled"];
 const TAKES_JOINS = ["scheduled", "drawing", "open", "paused"];
 
 /** The name of the scene, for tests and styles. */
-export function sceneName({ status, ticket, missing, refused, isDrawn, booked, cancelled, awaitsPayment, isLoading, isCalledOff, hasHolds, onward }) {
+export function sceneName(model) {
+  const { status, ticket, missing, refused, isDrawn, booked, cancelled, awaitsPayment, isLoading, isCalledOff, hasHolds, onward } = model;
   if (missing) return "missing";
   if (!status) return "loading";
   if (ticket) {
@@ -34,7 +41,7 @@ export function sceneName({ status, ticket, missing, refused, isDrawn, booked, c
       // A slow payment outlasts the visit, so its booking can belong to a queue ticket that is left or spent.
       if (awaitsPayment) return "paying";
       if (booked || cancelled || ticket.state === "done") return "done";
-      return isLoading ? "loading" : isCalledOff ? "called-off" : ticket.state;
+      return isLoading ? "loading" : isCalledOff ? "called-off" : model.removedFor ? "removed" : ticket.state;
     }
     if (isCalledOff) return "called-off";
     // After closing, holds can still be booked, but no new ones taken.
@@ -47,6 +54,7 @@ export function sceneName({ status, ticket, missing, refused, isDrawn, booked, c
     // A join's response has the number but no position. After the draw, that visitor was never part of it.
     if (ticket.position === null || ticket.position === undefined) return isDrawn || status.state === "drawing" ? "drawing" : "loading";
     if (isDrawn) return "drawn";
+    if (model.isWaitlisted) return "waitlisted";
     if (status.state === "paused") return "paused";
     return status.sold_out ? "sold-out" : "waiting";
   }
@@ -54,6 +62,8 @@ export function sceneName({ status, ticket, missing, refused, isDrawn, booked, c
   if (status.state === "closed") return "closed";
   if (refused) return refused;
   if (status.state === "draining") return "draining";
+  // With a claim, the visitor need not wait for the draw to pass.
+  if (model.isDeferred && !model.hasClaim) return "deferred";
   if (BEFORE.includes(status.state)) return "before";
   return status.sold_out ? "sold-out" : "open";
 }
@@ -78,9 +88,53 @@ function chance(words, known, { hasOtherShowings, isShowingGone }) {
   return [[hasOtherShowings ? words.chanceAny : words.chance, words.chances(Math.round(known * 10))]];
 }
 
+const signIn = ({ canSignIn }, words, text = words.signIn) => (canSignIn ? { does: "signIn", text } : null);
+
+/** Why a join was refused, and the ways in that remain. */
+function refusal(name, model, words, language, join) {
+  const [headline, why] = REFUSED[name].map((key) => words[key]);
+  const signs = BY_CLAIM.includes(name) ? signIn(model, words) : null;
+  const phaseAt = BY_PHASE.includes(name) && model.status.rules.next_phase_at;
+  const text = [
+    why,
+    signs && name.startsWith("source-") && words.sourceSignIn,
+    model.mayDefer && words.deferOffer,
+    phaseAt && words.nextPhase(localMoment(language, Date.parse(phaseAt))),
+  ].filter(Boolean).join(" ");
+  const waits = model.mayDefer ? { does: "defer", text: words.defer } : { ...join, text: model.busy ? words.joining : words.tryAgain };
+  const [action = null, second = null] = model.hasClaim ? [join] : [signs, name === "source-limit" && waits].filter(Boolean);
+  return { headline, text, news: text, action, second };
+}
+
+/** What follows a queue ticket that has ended. */
+function ending(name, model, words, language) {
+  const { status, booked, cancelled, removedFor, wasSignedIn } = model;
+  const needsClaim = wasSignedIn && !model.hasClaim;
+  // The server never lets a removed person with a claim back in.
+  const isOpen = mayJoin(status) && !model.isCalledOff && !(removedFor && wasSignedIn);
+  const again = isOpen ? (needsClaim && signIn(model, words, words.signInAgain)) || { does: "again", text: words.again } : null;
+  const reason = removedFor && words.removedReason(removedFor);
+  if (name === "removed") return { headline: words.removedTitle, text: reason, action: again };
+  const removal = removedFor ? { text: words.removedBooked(removedFor), news: reason } : {};
+  if (name === "done" && cancelled) {
+    return { light: "still", headline: words.cancelledTitle, text: model.hasCancelledShowing ? null : words.cancelledText, action: again, ...removal };
+  }
+  if (name === "done" && booked) {
+    const ticket = { headline: called(language, status), ...removal };
+    if (!again || removedFor || !status.rules.rejoin || !(model.room > 0)) return ticket;
+    if (needsClaim && !model.canSignIn) return { ...ticket, text: words.bookMoreAtSite };
+    return { ...ticket, second: { ...again, text: needsClaim ? words.signInForMore : words.bookMore } };
+  }
+  const [headline, text] = OVER[name].map((key) => words[key]);
+  if (name === "done") return { headline, text, ...removal };
+  // This visitor left to pay, and did not give up.
+  if (model.hadSlowPayment) return { headline: words.releasedTitle, text: again && words.leftText, action: again };
+  return { headline, text, action: again };
+}
+
 /** Everything that the page shows. `now` is the server's time in milliseconds. */
 export function scene(model, words, language, now) {
-  const { status, ticket, busy, hasClaim, hasRisen, booked, cancelled, wish } = model;
+  const { status, ticket, busy, hasClaim, hasRisen, wish } = model;
   const name = sceneName(model);
   const shown = { name, light: LIGHT[name] ?? "still", facts: [], waits: false };
   const left = (time) => clock(Date.parse(time) - now);
@@ -117,7 +171,20 @@ export function scene(model, words, language, now) {
       const text = held > 0 ? words.soldOutHeld(said(held)) : words.soldOutAll;
       if (!ticket) return { ...shown, headline: words.soldOutTitle, text, action: { ...join, text: busy ? words.joining : words.joinSoldOut } };
       const ahead = aheadNow(ticket, model.served, status.serving_number);
-      return { ...shown, headline: words.soldOutTitle, text, facts: [[words.ahead, words.people(said(ahead))], yours()], waits: true };
+      const facts = [[words.ahead, words.people(said(ahead))], yours()];
+      if (!status.rules.waitlist || !model.hasWaitlistPage) return { ...shown, headline: words.soldOutTitle, text, facts, waits: true };
+      const offer = model.isWaitlistRefused ? words.waitlistRefused : words.waitlistOffer;
+      return { ...shown, headline: words.soldOutTitle, text: `${offer} ${text}`, news: offer, facts, action: { does: "waitlist", text: words.waitlist }, waits: true };
+    }
+    case "waitlisted":
+      return {
+        ...shown, headline: words.waitlistedTitle, label: words.waitlistedText, news: words.waitlistedText,
+        facts: [[words.ahead, words.people(said(aheadNow(ticket, model.served, status.serving_number)))], yours()],
+        second: model.hasWaitlistPage ? { does: "waitlist", text: words.waitlistContact } : null, waits: true, mayClose: model.isSaved,
+      };
+    case "deferred": {
+      const counts = BEFORE.includes(status.state) ? { figure: left(status.opens_at), label: localMoment(language, Date.parse(status.opens_at)) } : { label: words.joining };
+      return { ...shown, ...counts, headline: words.deferredTitle, text: words.deferredText, second: signIn(model, words, words.signInForDraw) };
     }
     case "drawing":
       return { ...shown, headline: words.drawingTitle, text: words.drawingText, waits: true };
@@ -172,22 +239,13 @@ export function scene(model, words, language, now) {
       return { ...shown, headline: model.hasNoShowings ? words.onwardTitle : words.insideTitle, figure: time, label: words.timeLeft, action: { does: "leaveWindow", text: words.leaveWindow } };
     }
     case "moved":
-      return { ...shown, headline: words.movedTitle, text: words.movedText, action: hasClaim ? { does: "again", text: words.movedHere } : null };
+      return { ...shown, headline: words.movedTitle, text: words.movedText, action: hasClaim ? { does: "again", text: words.movedHere } : signIn(model, words) };
     case "closed":
       return { ...shown, headline: words.closedTitle, text: words.closedText };
     case "draining":
       // Who has a place may still take it over.
       return { ...shown, headline: words.drainingTitle, text: words.drainingText, action: hasClaim ? join : null };
-    default: {
-      if (name in REFUSED) {
-        const [headline, text] = REFUSED[name].map((key) => words[key]);
-        return { ...shown, headline, text, action: hasClaim ? join : null };
-      }
-      if (name === "done" && booked && !cancelled) return { ...shown, headline: called(language, status) };
-      const isCancelled = name === "done" && cancelled;
-      const [headline, text] = (isCancelled ? ["cancelledTitle", "cancelledText"] : OVER[name]).map((key) => words[key]);
-      const again = (name !== "done" || isCancelled) && mayJoin(status) && !model.isCalledOff;
-      return { ...shown, light: isCancelled ? "still" : shown.light, headline, text: isCancelled && model.hasCancelledShowing ? null : text, action: again ? { does: "again", text: words.again } : null };
-    }
+    default:
+      return { ...shown, ...(name in REFUSED ? refusal(name, model, words, language, join) : ending(name, model, words, language)) };
   }
 }

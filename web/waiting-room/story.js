@@ -6,7 +6,7 @@ import { number } from "../shared/words.js";
 
 /**
  * What an event says of this visitor.
- * @typedef {{number: string | null, of: string, state: string, until: string, seats: string, reference: string}} Facts
+ * @typedef {{number: string | null, of: string, state: string, until: string, seats: string, reference: string, reason: string}} Facts
  *
  * What the history says in a language: the story of `languages/`. An event without a
  * sentence is not told.
@@ -34,6 +34,7 @@ import { number } from "../shared/words.js";
  * @property {string} [until]
  * @property {{showing: string, seats: string[]}[]} [seats]
  * @property {string} [reference]
+ * @property {string} [reason]
  */
 
 /**
@@ -67,6 +68,7 @@ export function story(history, language, words, timeZone, names = (_, seats) => 
       until: happened.until ? deadline(Date.parse(happened.until), Date.parse(happened.at)) : "",
       seats: (happened.seats ?? []).map(({ showing, seats }) => names(showing, seats)).join(", "),
       reference: happened.reference ?? "",
+      reason: happened.reason ?? "",
     });
     // What an older page does not know, or what says nothing to this visitor.
     return text ? [{ at: time.format(Date.parse(happened.at)), says: text, record: happened.record }] : [];
@@ -85,10 +87,12 @@ const ENDS = {
   DrawHeld: "waits",
   VisitorsReturned: "waits",
   VisitorsWentAway: "waits",
+  VisitorWaitlisted: "waits",
   VisitorsAdmitted: "over",
   VisitorEntered: "over",
   VisitsEnded: "over",
   VisitorLeft: "over",
+  TicketsRemoved: "over",
   BookingConfirmed: "over",
   OpeningClosed: "over",
 };

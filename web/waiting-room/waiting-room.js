@@ -8,6 +8,8 @@ import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
 import { Place } from "./place.js";
 import { ReceiptKeeper } from "./receipt.js";
+import { Refusal } from "./refusal.js";
+import { Removal } from "./removal.js";
 import { REFUSED, scene } from "./scene.js";
 import { StoryDialog } from "./story.js";
 import { Auditorium } from "../seats/auditorium.js";
@@ -34,6 +36,8 @@ const session = new Session(opening);
 const gate = Gate.of(opening);
 const attention = new Attention();
 const place = new Place(session, { onTicket, onTrouble: trouble });
+const refusal = new Refusal(session, () => acts.join());
+const removal = new Removal(session, render);
 const drawCheck = new DrawCheck(session, sayDraw);
 const receipts = new ReceiptKeeper(session);
 const storyDialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
@@ -45,7 +49,8 @@ const changes = new Changes(session);
 const hallView = new HallView(auditorium, changes);
 const wishes = new Wishes(session, render);
 const seatWindow = new SeatWindow({ session, auditorium, changes, onTrouble: trouble, onTicket: (asOf) => place.ask(asOf), onChange: render, sure });
-const model = { status: null, missing: false, refused: null, busy: false, isDrawn: false, onward: gate !== null || onward("continue") !== null };
+const model = { status: null, missing: false, busy: false, isDrawn: false, onward: gate !== null || onward("continue") !== null };
+const offers = { canSignIn: onward("sign-in") !== null, hasWaitlistPage: onward("waitlist") !== null };
 const $ = (id) => document.getElementById(id);
 
 let tag = "en";
@@ -71,6 +76,7 @@ function onTicket() {
   }
   if (model.status) checkDraw();
   receipts.follow(place.ticket);
+  removal.follow(place.ticket);
   render();
 }
 
@@ -83,6 +89,7 @@ function checkDraw() {
 function onStatus(status) {
   Object.assign(model, { status, missing: false });
   place.follow(status);
+  refusal.follow(status);
   checkDraw();
   // Who chooses seats elsewhere needs no hall here, and whose visit is over none that changes.
   if (!model.onward) auditorium.follow(status, !place.isOver);
@@ -123,6 +130,8 @@ function renderTrouble({ light }) {
 async function beat() {
   for (;;) {
     let wait = HEARTBEAT_AGAIN_MS;
+    // Before the request, so that a visitor who returns meanwhile gets a fresh answer.
+    [heart, beatAt] = [new AbortController(), Infinity];
     if (place.ticket && !place.isOver) {
       try {
         const { state, next_in_s: nextInS } = await session.heartbeat();
@@ -134,7 +143,6 @@ async function beat() {
         else wait = Math.max((problem.retryAfterS ?? 0) * 1_000, wait);
       }
     }
-    heart = new AbortController();
     wait = spread(wait) * 0.95;
     beatAt = Date.now() + wait;
     await pause(wait, heart.signal);
@@ -157,7 +165,7 @@ async function doing(act) {
     await act();
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
-    if (problem.kind in REFUSED) model.refused = problem.kind;
+    if (problem.kind in REFUSED) refusal.note(problem);
     else {
       feed.look();
       await place.ask(problem.document.as_of);
@@ -176,7 +184,7 @@ function hindered(problem) {
 
 async function join() {
   const joined = await session.join(hindered);
-  model.refused = null;
+  refusal.settle();
   place.told(joined);
   heart.abort();
   await place.ask(joined.as_of);
@@ -191,10 +199,25 @@ async function enter() {
   else if (address && pass) goOn(address, pass);
 }
 
-const currentWish = () => (model.onward || auditorium.isOff ? null : wishes.of(auditorium.hall));
+const mostWished = () => Math.max(seatWindow.room, 1);
+
+function currentWish() {
+  const wish = model.onward || auditorium.isOff ? null : wishes.of(auditorium.hall);
+  return wish && { ...wish, count: Math.min(wish.count, mostWished()) };
+}
 
 const acts = {
   join: () => doing(join),
+  defer: () => {
+    refusal.defer();
+    refusal.follow(model.status);
+    render();
+  },
+  signIn: () => location.assign(onward("sign-in", { opening, language: tag })),
+  waitlist: () => doing(async () => {
+    await place.joinWaitlist(hindered);
+    location.assign(onward("waitlist", { opening, ticket: session.ticket, language: tag }));
+  }),
   look: () => {
     model.isDrawn = false;
     render();
@@ -206,7 +229,7 @@ const acts = {
   turnOver: () => seatWindow.turnOver(),
   again: () => doing(async () => {
     await session.beginAnew();
-    seatWindow.forgetCancelled();
+    seatWindow.startOver();
     place.forget();
     drawCheck.forget();
     await join();
@@ -270,8 +293,13 @@ function render() {
   const { status } = model;
   // Who only looks at a ticket that was sent here has no place.
   const known = { ticket: ticket ?? (seatWindow.hasFound ? { state: "done" } : null), served, missed, hasRisen: place.hasRisen, hasClaim: session.hasClaim };
-  const { allCancelled: cancelled, awaitsPayment, isLoading, hasHolds, savedTicket } = seatWindow;
-  const kept = { cancelled, awaitsPayment, isLoading, hasHolds, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
+  const access = {
+    ...offers, refused: refusal.kind, mayDefer: refusal.mayDefer, isDeferred: refusal.isDeferred, wasSignedIn: session.wasSignedIn,
+    removedFor: removal.reason, isWaitlisted: place.isWaitlisted, isWaitlistRefused: place.isWaitlistRefused, room: ticket ? seatWindow.room : 0,
+  };
+  const { allCancelled: cancelled, awaitsPayment, hadSlowPayment, hasHolds, savedTicket } = seatWindow;
+  const isLoading = seatWindow.isLoading || removal.isLoading;
+  const kept = { cancelled, awaitsPayment, hadSlowPayment, isLoading, hasHolds, savedTicket, booked: seatWindow.booked.length > 0, wish: currentWish(), isSaved: session.isSaved };
   const hasNoShowings = Boolean(status) && !status.seats_unknown && auditorium.showings.length === 0 && Object.values(status.seats).every((count) => count === 0);
   const showings = {
     isCalledOff: auditorium.isAllCancelled,
@@ -280,7 +308,7 @@ function render() {
     hasNoShowings,
     isShowingGone: auditorium.isOff || (Boolean(auditorium.hall) && auditorium.free === 0),
   };
-  const shown = scene({ ...model, ...known, ...kept, ...showings }, words, tag, session.now());
+  const shown = scene({ ...model, ...known, ...access, ...kept, ...showings }, words, tag, session.now());
   if (document.body.dataset.scene !== shown.name) changedAt = Date.now();
   document.body.dataset.scene = shown.name;
   if (status && !model.onward) seatWindow.render(hasNoShowings ? "" : shown.name, status, tag, said.seats);
@@ -309,7 +337,7 @@ function render() {
   $("bar").hidden = !shown.action && !asks && !shown.second;
   renderWishes(shown.name);
   $("attention").hidden = !shown.waits;
-  say("reload-note", shown.waits ? (session.isSaved ? words.reload : words.notSaved) : null);
+  say("reload-note", shown.waits && !shown.mayClose ? (session.isSaved ? words.reload : words.notSaved) : null);
   $("why").hidden = !ticket;
   $("notify").hidden = !attention.mayAskToNotify || Boolean(asks);
   attention.title(`${shown.tab ?? shown.headline} · ${title}`);
@@ -332,7 +360,7 @@ function renderPoster(address = null) {
 function renderWishes(name) {
   const { hall } = auditorium;
   $("wishes").hidden = !hall || model.onward || auditorium.isOff || !WISHES.includes(name);
-  if (!$("wishes").hidden) wishes.render({ words: said.seats, tag, hall, left: auditorium.left, most: model.status.rules.max_seats });
+  if (!$("wishes").hidden) wishes.render({ words: said.seats, tag, hall, left: auditorium.left, most: mostWished() });
 }
 
 function renderFacts(facts) {
@@ -359,13 +387,14 @@ function renderAction(button, action) {
   button.setAttribute("aria-disabled", String(model.busy));
 }
 
-/** Speaks when the scene changes, and of the position now and then. */
+/** Speaks when the scene or its `news` change, and of the position now and then. */
 function speak(shown) {
-  const changed = shown.name !== spoken.name;
+  const name = `${shown.name} ${shown.news ?? ""}`;
+  const changed = name !== spoken.name;
   const due = Date.now() - spoken.at > SPEAK_EVERY_MS;
   if (shown.name === "loading" || !(changed || (shown.spoken && due))) return;
-  spoken = { name: shown.name, at: Date.now() };
-  $("live").textContent = shown.spoken ?? [shown.headline, shown.text].filter(Boolean).join(". ");
+  spoken = { name, at: Date.now() };
+  $("live").textContent = shown.spoken ?? [shown.headline, shown.text ?? shown.news].filter(Boolean).join(". ");
 }
 
 function renderWords() {
@@ -415,7 +444,7 @@ async function start() {
   addEventListener("hashchange", () => {
     if (ticketCode()) location.reload();
     if (!session.takeClaim()) return;
-    model.refused = null;
+    refusal.clear();
     render();
   });
   addEventListener("online", () => heart.abort());
@@ -430,7 +459,7 @@ async function start() {
   setInterval(() => {
     seatWindow.tick();
     // Only what counts down changes by itself.
-    if (["before", "lobby", "turn", "inside"].includes(document.body.dataset.scene)) render();
+    if (["before", "lobby", "deferred", "turn", "inside"].includes(document.body.dataset.scene)) render();
   }, 1_000);
 }
 

@@ -7,6 +7,7 @@ use serde::Deserialize;
 /// What an address may be filled with.
 const OF_PAYMENTS: [&str; 7] = ["opening", "showing", "hold", "payment", "total", "currency", "language"];
 const OF_VISITS: [&str; 2] = ["opening", "language"];
+const OF_WAITLISTS: [&str; 3] = ["opening", "ticket", "language"];
 
 #[derive(Debug, Default, Clone, Deserialize, Validate)]
 #[serde(deny_unknown_fields)]
@@ -15,6 +16,10 @@ pub struct Pages {
     pub payment_url: String,
     #[garde(custom(|url: &str, (): &()| template(url, &OF_VISITS)))]
     pub continue_url: String,
+    #[garde(custom(|url: &str, (): &()| template(url, &OF_VISITS)))]
+    pub sign_in_url: String,
+    #[garde(custom(|url: &str, (): &()| waitlist_template(url)))]
+    pub waitlist_url: String,
     /// Whose the pages are, as visitors read it.
     #[garde(length(chars, max = 100))]
     pub organiser: String,
@@ -91,6 +96,14 @@ fn hex_colour(colour: &str, (): &()) -> garde::Result {
     if colour.is_empty() || known { Ok(()) } else { Err(garde::Error::new("expected a colour like #00806b")) }
 }
 
+fn waitlist_template(url: &str) -> garde::Result {
+    template(url, &OF_WAITLISTS)?;
+    if url.is_empty() || url.contains("{ticket}") {
+        return Ok(());
+    }
+    Err(garde::Error::new("expected the placeholder {ticket}, by which the shop recognises the visitor"))
+}
+
 /// Passes go along in the fragment, so it is the pages' own; and nobody may read
 /// them on their way.
 fn template(url: &str, names: &[&str]) -> garde::Result {
@@ -132,6 +145,14 @@ mod tests {
         let missing = Pages { logo: "nowhere.png".to_owned(), ..Pages::default() };
         assert!(missing.logo().unwrap_err().contains("nowhere.png"));
         assert_eq!(Pages::default().logo(), Ok(None));
+    }
+
+    #[test]
+    fn a_waitlist_url_gets_the_ticket_and_cannot_ask_for_the_secret() {
+        let error = |url| waitlist_template(url).unwrap_err().to_string();
+        assert!(waitlist_template("https://shop.example/{opening}?ticket={ticket}").is_ok());
+        assert!(error("https://shop.example/{opening}").contains("placeholder {ticket}"));
+        assert!(error("https://shop.example/{ticket}/{secret}").contains("only supported"));
     }
 
     #[test]

@@ -1,0 +1,56 @@
+// @ts-check
+// Email addresses of visitors on usher's waitlist, kept until it is their turn.
+
+import { Database } from "./database.mjs";
+
+const SCHEMA = `CREATE TABLE IF NOT EXISTS contacts (
+  opening TEXT NOT NULL, ticket TEXT NOT NULL, email TEXT NOT NULL, added TEXT NOT NULL DEFAULT (datetime()),
+  PRIMARY KEY (opening, ticket, email))`;
+/** Queue tickets are public, so a new address never replaces an earlier one. */
+const MAX_CONTACTS = 3;
+/** For visitors whose turn never comes. */
+const KEEP_DAYS = 180;
+
+export class Waitlist {
+  #database;
+
+  /** @param {string} file */
+  constructor(file) {
+    this.#database = new Database(file, SCHEMA);
+  }
+
+  /**
+   * @param {{opening: string, ticket: string, email: string}} contact
+   * @returns {boolean} false if the ticket has too many addresses
+   */
+  add({ opening, ticket, email }) {
+    const known = this.#emails(opening, ticket);
+    if (known.includes(email)) return true;
+    return known.length < MAX_CONTACTS && this.#database.run("INSERT INTO contacts (opening, ticket, email) VALUES (?, ?, ?)", opening, ticket, email);
+  }
+
+  /**
+   * Deletes each address after its message is sent, so a repeated webhook sends only what is missing.
+   * @param {{opening: string, ticket: string}} visitor
+   * @param {(email: string) => Promise<void>} send
+   */
+  async notify({ opening, ticket }, send) {
+    for (const email of this.#emails(opening, ticket)) {
+      await send(email);
+      this.#database.run("DELETE FROM contacts WHERE opening = ? AND ticket = ? AND email = ?", opening, ticket, email);
+    }
+  }
+
+  deleteExpired() {
+    this.#database.run("DELETE FROM contacts WHERE added < datetime('now', ?)", `-${KEEP_DAYS} days`);
+  }
+
+  /**
+   * @param {string} opening
+   * @param {string} ticket
+   * @returns {string[]}
+   */
+  #emails(opening, ticket) {
+    return this.#database.all("SELECT email FROM contacts WHERE opening = ? AND ticket = ?", opening, ticket).map(({ email }) => email);
+  }
+}
