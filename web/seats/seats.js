@@ -69,6 +69,8 @@ export class SeatWindow {
   get hadSlowPayment() { return this.#holds.hadSlowPayment; }
   /** Whether it is not known yet what has become of a payment. */
   get isLoading() { return this.#holds.all.some(({ wasPaying, state, booking }) => wasPaying && !booking && ["unknown", "booked"].includes(state)); }
+  /** Whether a hold or its booking is still being fetched. */
+  get isAsking() { return this.#holds.all.some(({ state, booking }) => !booking && ["unknown", "booked"].includes(state)); }
   get booked() { return this.#holds.booked.filter((kept) => !this.#isCancelled(kept)); }
   /** Whether a ticket is shown that was sent here. */
   get hasFound() { return this.#holds.found.length > 0; }

@@ -20,6 +20,7 @@ import { MERCHANT_KEY, PATIENCE_MS } from "./service.mjs";
  * @property {string[]} hides Not visible.
  */
 
+const [COMPLETE, WAS_CANCELLED] = ["Your booking is complete.", "This booking was cancelled."];
 const CONTROLS = {
   join: "[data-does=join]", again: "[data-does=again]", enter: "[data-does=enter]", choose: "#best-take", pay: "#held a.main",
   release: "#held [name^=release]", code: ".code",
@@ -89,7 +90,7 @@ export async function settles(page, { scene, can, news, hears, shows, hides }, c
       ...state,
       unseen: [...news, ...shows].filter((text) => !seen.includes(text)),
       unheard: [...news, hears].filter((text) => !heard.includes(text)),
-      wrong: hides.filter((text) => seen.includes(text)),
+      wrong: [...hides.filter((text) => seen.includes(text)), ...[COMPLETE].filter((text) => heard.includes(text) && seen.includes(WAS_CANCELLED))],
     };
     if (isDeepStrictEqual(found, wanted)) return;
     if (Date.now() > until) assert.fail(`${cell}: expected ${scene} (${can}), found ${JSON.stringify({ ...found, seen, heard }, null, 2)}`);

@@ -389,7 +389,9 @@ function renderAction(button, action) {
 
 /** Speaks when the scene or its `news` change, and of the position now and then. */
 function speak(shown) {
-  const name = `${shown.name} ${shown.news ?? ""}`;
+  // A finished visit is known before its booking, which may turn out to be cancelled.
+  if (shown.name === "done" && seatWindow.isAsking) return;
+  const name = `${shown.name} ${shown.name === "done" ? shown.headline : ""} ${shown.news ?? ""}`;
   const changed = name !== spoken.name;
   const due = Date.now() - spoken.at > SPEAK_EVERY_MS;
   if (shown.name === "loading" || !(changed || (shown.spoken && due))) return;

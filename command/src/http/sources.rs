@@ -117,8 +117,13 @@ async fn rule_source(
     answer::as_change(state.decide(opening, None, actor, Command::RuleSource { source, rule }).await)
 }
 
+/// Strict, so that a misspelt `block` does not remove without blocking.
 #[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 struct Removal {
+    /// The caller's extractor reads it.
+    #[serde(rename = "reason")]
+    _reason: Option<String>,
     #[serde(default)]
     block: bool,
     #[serde(default)]
@@ -147,7 +152,7 @@ async fn remove_source(
     State(state): State<Shared>,
     Path((opening, source)): Path<(OpeningId, Source)>,
     Operator(actor): Operator,
-    Query(Removal { block, signed_in }): Query<Removal>,
+    Query(Removal { block, signed_in, .. }): Query<Removal>,
 ) -> Result<Response, Problem> {
     let (reason, partition) = (required_reason(&actor)?, state.writers.partition_of(&opening));
     if block {
