@@ -68,7 +68,7 @@ impl Kind {
 }
 
 /// One request.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Ask {
     pub(super) kind: Kind,
     pub(super) method: hyper::Method,
@@ -77,6 +77,8 @@ pub(super) struct Ask {
     pub(super) authorization: Option<hyper::header::HeaderValue>,
     /// The command's id, where no resource names it.
     pub(super) idempotency_key: Option<uuid::Uuid>,
+    /// The `X-Forwarded-For` header.
+    pub(super) from: Option<std::net::Ipv6Addr>,
     pub(super) body: Option<String>,
     /// The connection is lost before the answer comes.
     pub(super) cut: bool,
@@ -91,6 +93,8 @@ pub(super) struct Ask {
 pub(super) struct Choice {
     pub(super) part: f64,
     pub(super) count: usize,
+    /// Whether the last seats will do if there are fewer.
+    pub(super) or_fewer: bool,
 }
 
 /// What became of a request.
@@ -224,7 +228,8 @@ pub(super) fn choose(map: &[u8], choice: Choice) -> Result<Vec<Box<str>>, serde_
     let map: SeatMap<'_> = serde_json::from_slice(map)?;
     let free: Vec<&str> =
         map.seats.iter().filter(|seat| seat.state == "free").map(|seat| &*seat.seat).collect();
-    if free.len() < choice.count {
+    let count = if choice.or_fewer { choice.count.min(free.len()) } else { choice.count };
+    if free.len() < count {
         return Ok(Vec::new());
     }
     #[allow(
@@ -233,8 +238,8 @@ pub(super) fn choose(map: &[u8], choice: Choice) -> Result<Vec<Box<str>>, serde_
         clippy::cast_sign_loss,
         reason = "a hall"
     )]
-    let first = (choice.part * (free.len() - choice.count + 1) as f64) as usize;
-    Ok(free.into_iter().skip(first).take(choice.count).map(Box::from).collect())
+    let first = (choice.part * (free.len() - count + 1) as f64) as usize;
+    Ok(free.into_iter().skip(first).take(count).map(Box::from).collect())
 }
 
 #[cfg(test)]
@@ -246,7 +251,11 @@ mod tests {
         {"seat": "A3", "state": "free"}, {"seat": "A4", "state": "free"}]}"#;
 
     fn chosen(part: f64, count: usize) -> Vec<String> {
-        choose(MAP, Choice { part, count }).unwrap().iter().map(ToString::to_string).collect()
+        choose(MAP, Choice { part, count, or_fewer: false })
+            .unwrap()
+            .iter()
+            .map(ToString::to_string)
+            .collect()
     }
 
     #[test]
@@ -255,6 +264,7 @@ mod tests {
         assert_eq!(chosen(0.99, 2), ["A3", "A4"]);
         assert_eq!(chosen(0.5, 3), ["A1", "A3", "A4"]);
         assert_eq!(chosen(0.5, 4), [""; 0]);
+        assert_eq!(choose(MAP, Choice { part: 0.5, count: 4, or_fewer: true }).unwrap().len(), 3);
     }
 
     #[test]

@@ -9,7 +9,7 @@ use tokio::sync::mpsc;
 use tokio::task::AbortHandle;
 use tokio_util::sync::CancellationToken;
 
-use super::ask::Outcome;
+use super::ask::{Outcome, Said};
 use super::ledger::Ledger;
 use super::lines::{Done, Job, Lines};
 use super::listen::{Heard, listen};
@@ -17,7 +17,8 @@ use super::options::Options;
 use super::plan::Plan;
 use super::progress::Progress;
 use super::script::Script;
-use super::tally::{Gauges, Tally};
+use super::sellout::{Sellout, Status};
+use super::tally::Tally;
 use super::visitor::{End, Habits, Move, Visitor};
 
 /// How many visitors' estimates are noted, about.
@@ -26,6 +27,7 @@ const NOTED: u32 = 2_000;
 const EVENTS: usize = 4_096;
 /// The most answers that are taken at once.
 const BATCH: usize = 256;
+const SCRIPT_HABITS: Habits = Habits { repeat: 0.0, note_estimates_of: u32::MAX };
 
 /// What a rehearsal left behind.
 #[derive(Debug)]
@@ -66,6 +68,7 @@ pub(super) struct Crowd<'a> {
     ledger: Ledger,
     ends: BTreeMap<End, u64>,
     over: usize,
+    sellout: Sellout,
 }
 
 /// Rests until it is told something.
@@ -81,10 +84,17 @@ impl<'a> Crowd<'a> {
         let habits = Habits { repeat: options.mix.repeat, note_estimates_of: options.visitors / NOTED + 1 };
         let (tell, heard) = mpsc::channel(EVENTS);
         let visitor = |index| {
+            if index >= options.visitors {
+                let (plan, dice) = Plan::for_script(index, options);
+                let mut ticket = Visitor::new(index, plan, dice, SCRIPT_HABITS);
+                // One status a second serves all of its tickets.
+                ticket.told_by_events = true;
+                return ticket;
+            }
             let (plan, dice) = Plan::of(index, options);
             Visitor::new(index, plan, dice, habits)
         };
-        let visitors: Vec<Visitor> = (0..options.visitors).map(visitor).collect();
+        let visitors: Vec<Visitor> = (0..options.tickets()).map(visitor).collect();
         let crowd = Self {
             script,
             began,
@@ -100,6 +110,7 @@ impl<'a> Crowd<'a> {
             ledger: Ledger::default(),
             ends: BTreeMap::new(),
             over: 0,
+            sellout: Sellout::new(options),
         };
         Ok((crowd, heard))
     }
@@ -145,8 +156,9 @@ impl<'a> Crowd<'a> {
             }
         }
         self.listeners.values().for_each(AbortHandle::abort);
+        let fans = self.visitors.iter().filter(|visitor| !visitor.is_script());
         Played {
-            unfinished: (self.visitors.len() - self.over) as u64,
+            unfinished: fans.filter(|fan| fan.end().is_none()).count() as u64,
             tally: self.tally,
             ledger: self.ledger,
             ends: self.ends,
@@ -174,6 +186,9 @@ impl<'a> Crowd<'a> {
     fn wake(&mut self, index: usize) {
         let now = self.now();
         let visitor = &mut self.visitors[index];
+        if self.sellout.is_final() {
+            visitor.stop_waiting();
+        }
         match visitor.step(now) {
             Move::Ask(kind) => {
                 self.rests[index] = BUSY;
@@ -183,13 +198,14 @@ impl<'a> Crowd<'a> {
             }
             Move::RestUntil(at) => {
                 let at = at.max(now + 1);
-                self.rests[index] = at;
-                self.timers.push(Reverse((at, visitor.index)));
+                if std::mem::replace(&mut self.rests[index], at) != at {
+                    self.timers.push(Reverse((at, visitor.index)));
+                }
             }
             Move::Over => {
                 self.rests[index] = BUSY;
                 self.over += 1;
-                if let Some(end) = visitor.end() {
+                if let Some(end) = visitor.end().filter(|_| !visitor.is_script()) {
                     *self.ends.entry(end).or_default() += 1;
                 }
             }
@@ -200,11 +216,8 @@ impl<'a> Crowd<'a> {
     fn told(&mut self, done: Done) {
         self.lines.freed(&done);
         let Some(index) = done.visitor else {
-            if let Outcome::Told { said, .. } = &done.outcome
-                && let Some(gauges) =
-                    said.body.as_ref().and_then(|body| serde_json::from_slice::<Gauges>(body).ok())
-            {
-                self.tally.gauges = gauges;
+            if let Outcome::Told { said, .. } = &done.outcome {
+                self.watched(said);
             }
             return;
         };
@@ -212,6 +225,23 @@ impl<'a> Crowd<'a> {
         let now = self.now();
         self.visitors[index as usize].hear(now, done.kind, &done.outcome, &mut self.ledger);
         self.wake(index as usize);
+    }
+
+    /// Takes note of the status that is read every second.
+    fn watched(&mut self, said: &Said) {
+        let status = said.body.as_ref().and_then(|body| serde_json::from_slice::<Status>(body).ok());
+        let Some(status) = status else { return };
+        let now = self.now();
+        self.tally.gauges = status.gauges;
+        self.sellout.see(now, status);
+        let fans = self.visitors.partition_point(|visitor| !visitor.is_script());
+        let first = if self.sellout.is_final() { 0 } else { fans };
+        for index in first..self.visitors.len() {
+            if self.rests[index] != BUSY {
+                self.visitors[index].told_status(now, said);
+                self.wake(index);
+            }
+        }
     }
 
     /// Begins or ends listening to events as the visitor wants it.

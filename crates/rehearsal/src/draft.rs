@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use usher_events::plan::Seating;
-use usher_events::policy::Policy;
+use usher_events::policy::{Join, Policy};
 use usher_events::time::Timestamp;
 
 /// The body that would schedule it, and what the visitors must know of it.
@@ -55,13 +55,24 @@ impl Draft {
         Ok(Self { body, policy, showings, seats: u32::try_from(seats).unwrap_or(u32::MAX) })
     }
 
+    /// Which of its rules on joining a rehearsal leaves out.
+    pub(super) fn notes(&self) -> Vec<String> {
+        let Policy { join, phases, max_seats, .. } = &self.policy;
+        let claims = "Claims and groups were not required: anyone could join.".to_owned();
+        let limit =
+            format!("Later phases were not played: the limit stayed at {max_seats} seats per person.");
+        let notes = [(*join == Join::Claim, claims), (!phases.is_empty(), limit)];
+        notes.into_iter().filter_map(|(applies, note)| applies.then_some(note)).collect()
+    }
+
     /// The body with the rehearsal's times, and its `rules` above the draft's.
     pub(super) fn staged(&self, opens_at: Timestamp, closes_at: Timestamp, rules: &Value) -> Value {
         let mut body = self.body.clone();
         let all = [body.get("policy"), Some(rules)].into_iter().flatten().filter_map(Value::as_object);
         let mut policy: Map<String, Value> = all.flat_map(Map::clone).collect();
         // Played visitors have no shop that vouches for them or names their seats, and book once.
-        for rule in ["join", "booking_names_seats", "books_again"] {
+        // Phases start at real times.
+        for rule in ["join", "groups", "phases", "booking_names_seats", "books_again"] {
             policy.remove(rule);
         }
         // These belong to the real evening's times.

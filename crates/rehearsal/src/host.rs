@@ -12,6 +12,7 @@ use tokio::process::{Child, Command};
 use usher_http::auth;
 
 use super::address::Address;
+use super::identity::{ISSUER, Issuer};
 
 /// How long it may take to be ready.
 const READY_WITHIN: Duration = Duration::from_secs(60);
@@ -30,7 +31,7 @@ pub(super) struct Host {
 impl Host {
     /// Starts it on a free port of 127.0.0.1, with keys of its own, and waits
     /// until it is ready. All else is as configured.
-    pub(super) async fn start(config: Option<&Path>) -> Result<Self, String> {
+    pub(super) async fn start(config: Option<&Path>, issuer: Option<&Issuer>) -> Result<Self, String> {
         let dir =
             tempfile::Builder::new().prefix("usher-rehearsal-").tempdir().map_err(failed("a directory"))?;
         let said = File::create(dir.path().join("serve.log")).map_err(failed("a log file"))?;
@@ -42,12 +43,22 @@ impl Host {
         if let Some(config) = config {
             command.arg("--config").arg(config);
         }
+        if let Some(issuer) = issuer {
+            let jwks = dir.path().join("jwks.json");
+            std::fs::write(&jwks, issuer.jwks().to_string()).map_err(failed("a key file"))?;
+            // JSON's strings are valid in TOML.
+            let jwks = serde_json::to_string(&jwks).map_err(failed("a key file"))?;
+            let issuers = format!(r#"[{{issuer = "{ISSUER}", audience = "{ISSUER}", jwks = {jwks}}}]"#);
+            command.env("USHER_CLAIMS__ISSUERS", issuers);
+        }
         command
             .arg("serve")
             .env("USHER_HTTP__LISTEN", &listen)
             .env("USHER_DATA__DIR", dir.path().join("data"))
             .env("USHER_AUTH__OPERATOR_KEY", operator.expose_secret())
             .env("USHER_AUTH__MERCHANT_KEY", merchant.expose_secret())
+            // The rehearsal names its visitors' addresses, as a proxy does.
+            .env("USHER_LIMITS__TRUSTED_PROXIES", r#"["127.0.0.1"]"#)
             // No shop shall hear of bookings that are played.
             .env("USHER_WEBHOOKS__RECEIVERS", "[]")
             .stdin(Stdio::null())

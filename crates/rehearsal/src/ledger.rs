@@ -73,6 +73,8 @@ impl Estimate {
 #[derive(Debug, Default)]
 pub(super) struct Ledger {
     pub(super) acknowledged: Vec<(u32, Acknowledged)>,
+    /// Who joined before the draw.
+    pub(super) in_lobby: Vec<u32>,
     pub(super) estimates: Vec<Estimate>,
     /// When visitors knew that it was their turn, from the beginning on.
     pub(super) turns: Vec<(u32, u64)>,

@@ -9,6 +9,7 @@ mod crowd;
 pub mod demo;
 pub mod draft;
 mod host;
+mod identity;
 mod ledger;
 mod lines;
 mod listen;
@@ -18,6 +19,7 @@ mod progress;
 mod report;
 mod script;
 mod seats;
+mod sellout;
 mod stage;
 mod tally;
 mod verdict;
@@ -30,10 +32,11 @@ use std::time::Instant;
 use address::Address;
 use crowd::{Crowd, Environment, Played};
 use host::{Host, memory_mib, processor_s};
+use identity::{Groups, Issuer};
 use lines::Lines;
 pub use options::Options;
 use progress::Progress;
-use report::{Estimates, Load, Rehearsed, Report, Requests, Verdict};
+use report::{Estimates, Load, Rehearsed, Report, Requests, Shares, Verdict};
 use script::Script;
 use secrecy::{ExposeSecret, SecretString};
 use stage::Stage;
@@ -51,6 +54,10 @@ const BROKEN: u8 = 1;
 const FAILED: u8 = 2;
 /// It was played, and the log could not be read.
 const NO_VERDICT: u8 = 3;
+
+const LIMIT_LIFTED: &str = "`max_per_source` was turned off, because this deployment does not tell the simulated \
+    addresses apart. To rehearse it, connect from a private address or one in `limits.trusted_proxies`, through \
+    no proxy that replaces `X-Forwarded-For`.";
 
 /// Rehearses; the exit code is the verdict.
 pub async fn run(config: Config, file: Option<&Path>, options: Options, stop: CancellationToken) -> ExitCode {
@@ -110,7 +117,12 @@ struct House {
 }
 
 impl House {
-    async fn open(config: &Config, file: Option<&Path>, options: &Options) -> Result<Self, String> {
+    async fn open(
+        config: &Config,
+        file: Option<&Path>,
+        options: &Options,
+        issuer: Option<&Issuer>,
+    ) -> Result<Self, String> {
         let parse =
             |all: &[String]| all.iter().map(|text| Address::parse(text)).collect::<Result<Vec<_>, _>>();
         let (commands, queries) = match &options.url {
@@ -118,7 +130,7 @@ impl House {
             None => (parse(&options.commands)?, parse(&options.queries)?),
         };
         if commands.is_empty() {
-            let host = Host::start(file).await?;
+            let host = Host::start(file, issuer).await?;
             let at = vec![host.address.clone()];
             let (operator, merchant) = (host.operator.clone(), Some(host.merchant.clone()));
             return Ok(Self { host: Some(host), commands: at.clone(), queries: at, operator, merchant });
@@ -143,16 +155,30 @@ async fn rehearse(
         None => format!("rehearsal-{}", Timestamp::now().0 / 1_000),
     };
     let opening = OpeningId::new(&name).map_err(|error| format!("--opening: {error}"))?;
-    let mut progress = Progress::new(options.visitors as usize, options.json_lines);
-    let mut house = House::open(config, file, options).await?;
+    let mut progress = Progress::new(options.tickets() as usize, options.json_lines);
+    let issuer = (options.signed_in > 0).then(Issuer::new);
+    let mut house = House::open(config, file, options, issuer.as_ref()).await?;
     let stage =
         Stage::new(opening.clone(), house.commands.clone(), house.queries.clone(), house.operator.clone());
     let script =
-        Script::new(opening.clone(), stage::showings(options), house.merchant.as_ref(), options.mix.cut);
+        Script::new(opening.clone(), stage::showings(options), house.merchant.as_ref(), options.mix.cut)
+            .joining_as(options.needs_addresses().then(|| Groups::new(options)), issuer);
     stage.schedule(options, house.merchant.is_some()).await?;
     let at = house.commands.first().filter(|_| house.host.is_none());
     let at = at.map(|address| format!("at {}:{}", address.host, address.port));
     let mut rehearsed = Rehearsed::of(options, name, at, house.merchant.is_some());
+    // The instance that was started for this trusts the rehearsal.
+    if house.host.is_none()
+        && options.max_per_source().is_some()
+        && !stage.tells_addresses_apart(&script).await?
+    {
+        stage.lift_source_limit().await?;
+        rehearsed.max_per_source = None;
+        rehearsed.notes.push(LIMIT_LIFTED.to_owned());
+    }
+    for note in &rehearsed.notes {
+        progress.say(note);
+    }
     progress.say(&format!(
         "rehearsing `{opening}`: {} visitors, {} admissions a minute into {} places; this takes about {} s",
         options.visitors,
@@ -176,7 +202,7 @@ async fn rehearse(
         progress.say(&format!("the opening was not closed: {why}"));
     }
     progress.say("reading the log");
-    let mut judge = Judge::new(opening.clone(), &script, options.visitors);
+    let mut judge = Judge::new(opening.clone(), &script, options.tickets());
     let read = read_log(config, &mut house, &mut judge).await;
     let verdict = match &read {
         Ok(source) => {
@@ -192,6 +218,7 @@ async fn rehearse(
         verdict,
         ends: std::mem::take(&mut played.ends),
         unfinished: played.unfinished,
+        shares: Shares::of(options, &played.ledger),
         requests: Requests::of(&played),
         admitted_to_known: turns.map(|(known, _)| known),
         admitted_to_entered: turns.map(|(_, entered)| entered),

@@ -12,6 +12,7 @@ use hyper::{Request, Response, header};
 use hyper_util::rt::TokioIo;
 use tokio::net::TcpStream;
 use tokio::sync::mpsc;
+use usher_http::peer::Peer;
 
 use super::address::Address;
 use super::ask::{Ask, Lost, Outcome, Said, choose};
@@ -200,7 +201,7 @@ async fn exchange(open: &mut Option<Connection>, address: &Address, ask: Ask) ->
 }
 
 pub(super) fn request(ask: Ask) -> Result<Request<Full<Bytes>>, Lost> {
-    let Ask { method, path, authorization, idempotency_key, body, .. } = ask;
+    let Ask { method, path, authorization, idempotency_key, from, body, .. } = ask;
     let mut request = Request::new(Full::new(Bytes::from(body.unwrap_or_default())));
     *request.method_mut() = method;
     *request.uri_mut() = path.parse().map_err(|_| Lost::Broken)?;
@@ -214,6 +215,9 @@ pub(super) fn request(ask: Ask) -> Result<Request<Full<Bytes>>, Lost> {
     }
     if let Some(id) = idempotency_key.and_then(|id| header::HeaderValue::from_str(&id.to_string()).ok()) {
         request.headers_mut().insert("idempotency-key", id);
+    }
+    if let Some(from) = from {
+        Peer(from.into()).note(request.headers_mut());
     }
     Ok(request)
 }

@@ -31,6 +31,17 @@ pub struct Options {
     /// Number of visitors.
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub visitors: u32,
+    /// Add a script that tries to get this many queue tickets from one address, and books as many seats as it can
+    /// at once. The report says what it got.
+    #[arg(long, value_name = "JOINS", default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=1_000_000))]
+    pub script: u32,
+    /// How many of the visitors are signed in and share one address, as at a school. Only the temporary instance
+    /// trusts their claims.
+    #[arg(long, value_name = "VISITORS", default_value_t = 0, conflicts_with_all = ["url", "commands"])]
+    pub signed_in: u32,
+    /// Limit of queue tickets per address. By default, there is none.
+    #[arg(long, value_name = "TICKETS", conflicts_with = "draft", value_parser = clap::value_parser!(u32).range(1..=2_000_000))]
+    max_per_source: Option<u32>,
     /// Random seed. The same seed simulates the same visitors.
     #[arg(long, default_value_t = 1)]
     pub seed: u64,
@@ -118,8 +129,47 @@ fn percent(text: &str) -> Result<f64, String> {
 const LEAST_RATE: u32 = 600;
 /// The most seats of one hall.
 pub(super) const HALL: u32 = 1_000;
+/// The longest random delay of returned seats, in seconds.
+const RETURN_WITHIN_S: u32 = 5;
 
 impl Options {
+    /// The visitors and the script's tickets.
+    pub(super) fn tickets(&self) -> u32 {
+        self.visitors + self.script
+    }
+
+    pub(super) fn max_per_source(&self) -> Option<u32> {
+        self.max_per_source.or_else(|| self.draft.as_ref()?.policy.max_per_source)
+    }
+
+    /// Whether joins name an address. Otherwise they do not, since a deployment warns of proxies that it does not
+    /// know.
+    pub(super) fn needs_addresses(&self) -> bool {
+        self.max_per_source().is_some() || self.script > 0 || self.signed_in > 0
+    }
+
+    /// When the lobby closes, from the beginning on.
+    pub(super) fn opens_ms(&self) -> u64 {
+        u64::from(self.over) * 500
+    }
+
+    pub(super) fn lasts_s(&self) -> u32 {
+        u32::try_from(self.expected_ms() / 1_000).unwrap_or(u32::MAX)
+    }
+
+    pub(super) fn enter_within_s(&self) -> u32 {
+        (self.lasts_s() / 4).clamp(10, 60)
+    }
+
+    pub(super) fn stay_for_s(&self) -> u32 {
+        (self.visit * 5).max(30)
+    }
+
+    /// The draft's delay of returned seats, shortened like the other deadlines.
+    pub(super) fn return_within_s(&self) -> Option<u32> {
+        Some(self.draft.as_ref()?.policy.return_within_s?.min(RETURN_WITHIN_S))
+    }
+
     /// Admissions a minute.
     pub(super) fn rate(&self) -> u32 {
         self.rate.unwrap_or((self.visitors / 4).max(LEAST_RATE))
@@ -157,7 +207,7 @@ impl Options {
     /// How long all admissions take at the rate, and the wave before them.
     pub(super) fn expected_ms(&self) -> u64 {
         let admitting = u64::from(self.visitors) * 60_000 / u64::from(self.rate());
-        u64::from(self.over) * 500 + admitting
+        self.opens_ms() + admitting
     }
 }
 

@@ -94,6 +94,10 @@ pub(super) struct Plan {
     /// Which showing is looked at first, of those there are.
     pub(super) showing: u32,
     pub(super) ending: Ending,
+    /// Takes the last seats even if they are too few, and gives a join up when it is rate-limited.
+    pub(super) is_script: bool,
+    /// When to join again after a refusal, from the beginning of the rehearsal on.
+    pub(super) retries_ms: Option<u64>,
 }
 
 impl Plan {
@@ -137,6 +141,32 @@ impl Plan {
             seats: options.max_seats().min(party_size(&mut dice)),
             showing: first_showing(&mut dice),
             ending,
+            is_script: false,
+            retries_ms: None,
+        };
+        (plan, dice)
+    }
+
+    /// The plan of one of a script's tickets: first in the lobby or else first behind the draw, and never slow.
+    pub(super) fn for_script(ticket: u32, options: &Options) -> (Self, Dice) {
+        let mut dice = Dice::new(options.seed, ticket);
+        let plan = Self {
+            arrives_ms: 0,
+            listens: false,
+            reloads_ms: None,
+            away: None,
+            leaves_ms: None,
+            no_show: false,
+            no_show_back_ms: None,
+            hesitates_ms: 0,
+            chooses_ms: 0,
+            pays_ms: 0,
+            extends: false,
+            seats: options.max_seats(),
+            showing: first_showing(&mut dice),
+            ending: Ending::Pays,
+            is_script: true,
+            retries_ms: Some(options.opens_ms()),
         };
         (plan, dice)
     }
@@ -158,6 +188,8 @@ impl Plan {
             seats: party_size(dice),
             showing: first_showing(dice),
             ending: if dice.chance(25.0) { Ending::Releases } else { Ending::Pays },
+            is_script: false,
+            retries_ms: None,
         }
     }
 }

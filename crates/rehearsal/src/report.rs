@@ -2,17 +2,20 @@
 
 mod chart;
 mod html;
+mod shares;
 mod text;
 
 use std::collections::BTreeMap;
 
 pub(super) use html::html;
 use serde::Serialize;
+pub(super) use shares::Shares;
 pub(super) use text::text;
 use usher_audit::referee::Totals;
 
 use super::ask::Kind;
 use super::crowd::Played;
+use super::draft::Draft;
 use super::ledger::{Estimate, Ledger};
 use super::options::{Mix, Options};
 use super::tally::{Quantiles, Second, Times};
@@ -31,6 +34,8 @@ pub(super) struct Report {
     pub(super) ends: BTreeMap<End, u64>,
     /// Still waiting or inside when the curtain fell.
     pub(super) unfinished: u64,
+    /// Only with a script or signed-in fans.
+    pub(super) shares: Option<Shares>,
     pub(super) requests: Requests,
     /// Admissions until the visitor's page knew of it.
     pub(super) admitted_to_known: Option<Quantiles>,
@@ -57,6 +62,10 @@ pub(super) struct Rehearsed {
     pub(super) seats: u32,
     pub(super) merchant_confirms: bool,
     pub(super) mix: Mix,
+    /// The limit that was in force.
+    pub(super) max_per_source: Option<u32>,
+    /// Rules that were asked for and not played.
+    pub(super) notes: Vec<String>,
 }
 
 /// The verdict, or why there is none.
@@ -255,6 +264,8 @@ impl Rehearsed {
             seats: options.seats(),
             merchant_confirms,
             mix: options.mix,
+            max_per_source: options.max_per_source(),
+            notes: options.draft.as_ref().map(Draft::notes).unwrap_or_default(),
         }
     }
 }

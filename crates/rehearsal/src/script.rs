@@ -1,5 +1,7 @@
 //! The requests of visitors: secrets, tickets, ids, paths and bodies.
 
+use std::net::Ipv6Addr;
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use hyper::Method;
@@ -10,7 +12,8 @@ use sha2::{Digest, Sha256};
 use usher_events::ids::{OpeningId, Ticket};
 use uuid::Uuid;
 
-use super::ask::{Ask, Choice, Kind};
+use super::ask::{Ask, Kind};
+use super::identity::{Group, Groups, Issuer};
 use super::visitor::Visitor;
 
 /// What all requests of one opening have in common.
@@ -25,6 +28,9 @@ pub(super) struct Script {
     cut: f64,
     /// How payment references begin.
     payer: &'static str,
+    /// None: joins name no address.
+    groups: Option<Groups>,
+    issuer: Option<Issuer>,
 }
 
 impl Script {
@@ -35,12 +41,31 @@ impl Script {
         cut: f64,
     ) -> Self {
         let merchant = merchant.and_then(|key| bearer(key.expose_secret()));
-        Self { opening, salt: rand::random(), showings, merchant, cut, payer: "rehearsal" }
+        Self {
+            opening,
+            salt: rand::random(),
+            showings,
+            merchant,
+            cut,
+            payer: "rehearsal",
+            groups: None,
+            issuer: None,
+        }
     }
 
     /// The same, with payment references that begin with `payer`.
     pub(super) fn paying_as(self, payer: &'static str) -> Self {
         Self { payer, ..self }
+    }
+
+    /// The same, with joins that name the visitor's address and carry the claims of signed-in fans.
+    pub(super) fn joining_as(self, groups: Option<Groups>, issuer: Option<Issuer>) -> Self {
+        Self { groups, issuer, ..self }
+    }
+
+    fn claim(&self, visitor: u32) -> Option<String> {
+        let issuer = self.issuer.as_ref()?;
+        (self.groups?.of(visitor) == Group::SignedInFans).then(|| issuer.claim(visitor))
     }
 
     fn derived(&self, visitor: u32, what: &str) -> [u8; 32] {
@@ -86,7 +111,10 @@ impl Script {
         let place = |rest: &str| format!("/tickets/{}{rest}", self.ticket(who));
         let mut body = None;
         let (method, path) = match kind {
-            Kind::Join => (Method::PUT, place("")),
+            Kind::Join => {
+                body = self.claim(who).map(|claim| json!({"claim": claim}));
+                (Method::PUT, place(""))
+            }
             Kind::Status => (Method::GET, String::new()),
             Kind::Place => {
                 let after = visitor.after.as_deref().map(|after| format!("?after={after}"));
@@ -120,16 +148,26 @@ impl Script {
             (kind, _) if kind.is_query() => None,
             _ => self.secret(who),
         };
-        let choice =
-            (kind == Kind::SeatMap).then(|| Choice { part: visitor.dice.roll(), count: visitor.wants() });
-        let cut = kind.is_command() && visitor.dice.chance(self.cut);
-        Ask { authorization, body, choice, cut, ..plain(kind, method, path) }
+        let choice = (kind == Kind::SeatMap).then(|| visitor.choice());
+        let from = self.groups.filter(|_| kind == Kind::Join).map(|groups| groups.address(who));
+        let cut = kind.is_command() && !visitor.is_script() && visitor.dice.chance(self.cut);
+        Ask { authorization, from, body, choice, cut, ..plain(kind, method, path) }
     }
 
     /// A visitor's request to cancel their booking.
     pub(super) fn cancel(&self, visitor: u32) -> Ask {
         let path = format!("/v1/openings/{}/bookings/{}", self.opening, self.booking(visitor));
         Ask { authorization: self.secret(visitor), ..plain(Kind::Release, Method::DELETE, path) }
+    }
+
+    /// A join from `from` by a ticket that is no visitor's, and the request that gives the ticket up.
+    pub(super) fn probe(&self, probe: u32, from: Ipv6Addr) -> (Ask, Ask) {
+        let who = u32::MAX - probe;
+        let path = format!("/v1/openings/{}/tickets/{}", self.opening, self.ticket(who));
+        (
+            Ask { from: Some(from), whole: true, ..plain(Kind::Join, Method::PUT, path.clone()) },
+            Ask { authorization: self.secret(who), whole: true, ..plain(Kind::Leave, Method::DELETE, path) },
+        )
     }
 
     fn secret(&self, visitor: u32) -> Option<HeaderValue> {
@@ -150,6 +188,7 @@ pub(super) fn plain(kind: Kind, method: Method, path: String) -> Ask {
         path,
         authorization: None,
         idempotency_key: None,
+        from: None,
         body: None,
         cut: false,
         choice: None,

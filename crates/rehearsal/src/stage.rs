@@ -1,5 +1,5 @@
 //! The opening that is rehearsed: its halls, its rules, and the operator's
-//! two commands.
+//! commands.
 
 use std::time::Duration;
 
@@ -12,9 +12,10 @@ use uuid::Uuid;
 
 use super::address::Address;
 use super::ask::{Ask, Kind, Lost, Outcome, Said};
+use super::identity::address;
 use super::lines::once;
 use super::options::{HALL, Options};
-use super::script::{bearer, plain};
+use super::script::{Script, bearer, plain};
 
 /// Seats in a row.
 const ROW: u32 = 25;
@@ -40,17 +41,25 @@ pub(super) fn showings(options: &Options) -> Vec<String> {
 /// The rules: the deadlines fit the length of the rehearsal, so that those who
 /// miss them are seen to.
 pub(super) fn policy(options: &Options, merchant: bool) -> Value {
-    let lasts_s = u32::try_from(options.expected_ms() / 1_000).unwrap_or(u32::MAX);
-    json!({
+    let mut policy = json!({
         "capacity": options.capacity(),
         "admissions_per_minute": options.rate(),
-        "enter_within_s": (lasts_s / 4).clamp(10, 60),
-        "stay_for_s": (options.visit * 5).max(30),
+        "enter_within_s": options.enter_within_s(),
+        "stay_for_s": options.stay_for_s(),
         "hold_for_s": options.hold_for_s(),
-        "away_after_s": (lasts_s / 2).clamp(10, 120),
+        "away_after_s": (options.lasts_s() / 2).clamp(10, 120),
         "max_seats": options.max_seats(),
         "payment": if merchant { "merchant" } else { "none" },
-    })
+    });
+    // Omitted unless set, because earlier versions refuse these fields.
+    for (rule, value) in
+        [("max_per_source", options.max_per_source()), ("return_within_s", options.return_within_s())]
+    {
+        if let Some(value) = value {
+            policy[rule] = value.into();
+        }
+    }
+    policy
 }
 
 fn hall(seats: u32) -> Value {
@@ -64,7 +73,7 @@ fn hall(seats: u32) -> Value {
 
 fn body(options: &Options, merchant: bool) -> Value {
     let now = Timestamp::now();
-    let opens_at = now + Duration::from_millis(u64::from(options.over) * 500);
+    let opens_at = now + Duration::from_millis(options.opens_ms());
     let closes_at = opens_at.plus_s(options.over + (options.at_most + 10) * 60);
     if let Some(draft) = &options.draft {
         return draft.staged(opens_at, closes_at, &policy(options, merchant));
@@ -122,6 +131,32 @@ impl Stage {
         self.command(&self.queries, query).await.map(drop)
     }
 
+    /// Whether usher takes the addresses that joins name. Two tickets join from different ones, and leave again.
+    pub(super) async fn tells_addresses_apart(&self, script: &Script) -> Result<bool, String> {
+        let mut leaves = Vec::new();
+        for probe in 0..2 {
+            let (join, leave) = script.probe(probe, address(u32::MAX - probe));
+            // With a limit of one, the second is refused if they count as one source.
+            if self.answer(&self.commands, || join.clone()).await?.0 < 300 {
+                leaves.push(leave);
+            }
+        }
+        let report = self.command(&self.commands, || self.ask(Method::POST, "/source-reports", &json!({})));
+        let report: Value = serde_json::from_slice(&report.await?.body.unwrap_or_default())
+            .map_err(|error| format!("the source report cannot be read: {error}"))?;
+        for leave in leaves {
+            self.command(&self.commands, || leave.clone()).await?;
+        }
+        Ok(report["sources"].as_array().is_some_and(|sources| sources.len() > 1))
+    }
+
+    pub(super) async fn lift_source_limit(&self) -> Result<(), String> {
+        let (id, patch) =
+            (Some(Uuid::new_v4()), json!({"max_per_source": null, "max_per_source_after_draw": null}));
+        let ask = || Ask { idempotency_key: id, ..self.ask(Method::PATCH, "/policy", &patch) };
+        self.command(&self.commands, ask).await.map(drop)
+    }
+
     /// Closes the opening: nobody else shall stumble into it.
     pub(super) async fn close(&self) -> Result<(), String> {
         let id = Some(Uuid::new_v4());
@@ -129,16 +164,23 @@ impl Stage {
         self.command(&self.commands, ask).await.map(drop)
     }
 
-    /// Asks until the answer is definite; the ids make that harmless.
+    /// A request that must succeed.
     async fn command(&self, among: &[Address], ask: impl Fn() -> Ask) -> Result<Said, String> {
+        match self.answer(among, ask).await? {
+            (200..=299, said) => Ok(said),
+            (status, said) => {
+                let body = said.body.as_deref().map(String::from_utf8_lossy).unwrap_or_default();
+                Err(format!("an operator request failed with {status}: {body}"))
+            }
+        }
+    }
+
+    /// Asks until the answer is definite; the ids make that harmless.
+    async fn answer(&self, among: &[Address], ask: impl Fn() -> Ask) -> Result<(u16, Said), String> {
         let begun = tokio::time::Instant::now();
         for address in among.iter().cycle() {
             let failed = match once(address, ask()).await {
-                Ok(Outcome::Told { status: 200..=299, said }) => return Ok(said),
-                Ok(Outcome::Told { status, said }) => {
-                    let body = said.body.as_deref().map(String::from_utf8_lossy).unwrap_or_default();
-                    return Err(format!("an operator request failed with {status}: {body}"));
-                }
+                Ok(Outcome::Told { status, said }) => return Ok((status, said)),
                 Ok(Outcome::Later { problem, .. }) => problem.into(),
                 Ok(Outcome::Lost(lost)) | Err(lost) => Lost::name(lost).to_owned(),
             };

@@ -5,9 +5,12 @@
 //! that it tells (or are told by server-sent events), for their own place when
 //! their turn may have come and now and then, and say that they are there.
 
+mod end;
+
+pub(super) use end::End;
 use usher_events::event::TicketState;
 
-use super::ask::{Kind, Outcome, Said};
+use super::ask::{Choice, Kind, Outcome, Said};
 use super::ledger::{Acknowledged, Estimate, Ledger, Promise};
 use super::plan::{Absence, Dice, Plan};
 
@@ -25,31 +28,6 @@ const SEAT_TRIES: u8 = 5;
 const SHOWING_TRIES: u8 = 3;
 /// The longest between two tries of the same.
 const SLOWEST_MS: u64 = 15_000;
-
-/// How a visitor's evening ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, serde::Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub(super) enum End {
-    Booked,
-    /// Left the seat window without seats, as planned.
-    GaveBack,
-    /// There were not enough free seats.
-    SoldOut,
-    /// Closed the page with seats held, as planned.
-    Vanished,
-    /// Gave up waiting, as planned.
-    LeftLine,
-    /// Never came to their turn, as planned.
-    NoShow,
-    /// Their visit or their place ran out.
-    Spent,
-    /// The payment became a refund.
-    Refunded,
-    /// The opening took no more, or was closed.
-    TurnedAway,
-    /// Something that must not be: see the verdict.
-    Astray,
-}
 
 /// What a visitor does next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -158,9 +136,20 @@ impl Visitor {
         self.plan.showing.wrapping_add(u32::from(self.showing_tries)) % showings.max(1)
     }
 
-    /// How many seats are wanted.
-    pub(super) fn wants(&self) -> usize {
-        usize::from(self.plan.seats)
+    /// Which seats are wanted this time.
+    pub(super) fn choice(&mut self) -> Choice {
+        Choice { part: self.dice.roll(), count: self.plan.seats.into(), or_fewer: self.plan.is_script }
+    }
+
+    pub(super) fn is_script(&self) -> bool {
+        self.plan.is_script
+    }
+
+    /// No seat will come back, so a waiting visitor closes the page.
+    pub(super) fn stop_waiting(&mut self) {
+        if matches!(self.phase, Phase::InLine | Phase::Silent { .. }) && self.again.is_none() {
+            self.phase = Phase::Over(End::SoldOut);
+        }
     }
 
     /// What is next, at `now`.
@@ -239,6 +228,9 @@ impl Visitor {
     pub(super) fn hear(&mut self, now: u64, kind: Kind, outcome: &Outcome, ledger: &mut Ledger) {
         match outcome {
             Outcome::Lost(_) => self.put_off(now, kind, 0),
+            Outcome::Later { status: 429, .. } if self.plan.is_script && self.phase == Phase::Coming => {
+                (self.phase, self.again) = (Phase::Over(End::TurnedAway), None);
+            }
             Outcome::Later { retry_after_ms, .. } => self.put_off(now, kind, *retry_after_ms),
             Outcome::Told { status, said } => {
                 self.tries = 0;
@@ -288,6 +280,9 @@ impl Visitor {
         match (kind, done) {
             (Kind::Join, true) => {
                 ledger.note(self.index, Acknowledged::Joined);
+                if said.number.is_none() {
+                    ledger.in_lobby.push(self.index);
+                }
                 self.phase = Phase::InLine;
                 self.joined_ms = now;
                 self.after.clone_from(&said.as_of);
@@ -295,7 +290,10 @@ impl Visitor {
                 self.status_at = now;
                 self.beat_at = now + POLL_FIRST_MS;
             }
-            (Kind::Join, false) => self.phase = Phase::Over(End::TurnedAway),
+            (Kind::Join, false) => match self.plan.retries_ms.take() {
+                Some(at) => self.plan.arrives_ms = at,
+                None => self.phase = Phase::Over(End::TurnedAway),
+            },
             (Kind::Status, true) => {
                 let poll_ms = match self.told_by_events {
                     true => POLL_BESIDE_EVENTS_MS,

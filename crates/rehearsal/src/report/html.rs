@@ -4,7 +4,7 @@ use std::fmt::{self, Write};
 
 use super::chart::{Chart, Series};
 use super::text::name;
-use super::{Estimates, Load, Report, Requests, Verdict};
+use super::{Estimates, Load, Report, Requests, Shares, Verdict};
 use crate::tally::{Quantiles, Second};
 
 /// The most points of a line.
@@ -44,8 +44,14 @@ fn write(out: &mut String, report: &Report) -> fmt::Result {
         if played.merchant_confirms { "merchants" } else { "visitors" },
         report.usher,
     )?;
+    for note in &played.notes {
+        writeln!(out, "<p><b>Note:</b> {}</p>", escaped(note))?;
+    }
     verdict(out, &report.verdict)?;
     figures(out, report)?;
+    if let Some(got) = &report.shares {
+        shares(out, got)?;
+    }
     writeln!(out, "<h2>As it went</h2><div class=\"charts\">")?;
     for chart in charts(report) {
         chart.draw(out)?;
@@ -113,6 +119,19 @@ fn figures(out: &mut String, report: &Report) -> fmt::Result {
     }
     figure("no proper answer", grouped(requests.unanswered))?;
     writeln!(out, "</dl>")
+}
+
+fn shares(out: &mut String, shares: &Shares) -> fmt::Result {
+    let headings = shares.headings().join("</th><th>");
+    writeln!(
+        out,
+        "<h2>Who got what</h2><div class=\"wide\"><table><tr><th>who</th><th>{headings}</th></tr>"
+    )?;
+    for (group, share) in &shares.groups {
+        let figures = share.figures().map(grouped).join("</td><td>");
+        writeln!(out, "<tr><td>{}</td><td>{figures}</td></tr>", name(group))?;
+    }
+    writeln!(out, "</table></div>")
 }
 
 fn charts(report: &Report) -> Vec<Chart> {

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Write};
 
-use super::{Estimates, Judged, Load, Report, Requests, Verdict};
+use super::{Estimates, Judged, Load, Report, Requests, Shares, Verdict};
 use crate::tally::Quantiles;
 
 /// The report as people read it at a terminal.
@@ -32,7 +32,13 @@ fn write(out: &mut String, report: &Report) -> fmt::Result {
         played.over_s,
         if played.merchant_confirms { "merchants" } else { "visitors" },
     )?;
+    for note in &played.notes {
+        writeln!(out, "Note: {note}\n")?;
+    }
     verdict(out, &report.verdict)?;
+    if let Some(got) = &report.shares {
+        shares(out, got)?;
+    }
     writeln!(out, "\nHow it ended")?;
     for (end, count) in &report.ends {
         writeln!(out, "  {:<22}{count:>9}", name(end))?;
@@ -97,6 +103,15 @@ fn verdict(out: &mut String, verdict: &Verdict) -> fmt::Result {
         "  at most {} admitted or inside; {} acknowledgements looked up",
         totals.most_in_window, verdict.acknowledged
     )
+}
+
+fn shares(out: &mut String, shares: &Shares) -> fmt::Result {
+    let columns = |cells: [String; 6]| cells.map(|cell| format!("{cell:>14}")).concat();
+    writeln!(out, "\n{:<16}{}", "Who got what", columns(shares.headings()))?;
+    for (group, share) in &shares.groups {
+        writeln!(out, "  {:<14}{}", name(group), columns(share.figures().map(|figure| figure.to_string())))?;
+    }
+    Ok(())
 }
 
 fn row(out: &mut String, what: &str, per_s: &str, times: &Quantiles) -> fmt::Result {

@@ -25,6 +25,8 @@ fn plain() -> Plan {
         seats: 2,
         showing: 0,
         ending: Ending::Pays,
+        is_script: false,
+        retries_ms: None,
     }
 }
 

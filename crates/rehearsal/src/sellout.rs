@@ -1,0 +1,86 @@
+//! Notices that a sale is over. With `only_while_seats_last`, the rest of the queue would otherwise wait until the
+//! time limit.
+
+use serde::Deserialize;
+
+use super::options::Options;
+use super::tally::Gauges;
+
+/// The part of an opening's status that the crowd watches.
+#[derive(Debug, Clone, Copy, Deserialize)]
+pub(super) struct Status {
+    #[serde(default)]
+    sold_out: bool,
+    #[serde(flatten)]
+    pub(super) gauges: Gauges,
+}
+
+#[derive(Debug)]
+pub(super) struct Sellout {
+    /// Otherwise everybody gets a turn, and finds out inside.
+    stops_queue: bool,
+    seats: u64,
+    longest_return_ms: u64,
+    quiet_since_ms: Option<u64>,
+    is_final: bool,
+}
+
+impl Sellout {
+    pub(super) fn new(options: &Options) -> Self {
+        let longest_return_s = options
+            .return_within_s()
+            .map_or(0, |within_s| options.enter_within_s() + options.stay_for_s() + within_s + 1);
+        Self {
+            stops_queue: options.draft.as_ref().is_some_and(|draft| draft.policy.only_while_seats_last),
+            seats: options.seats().into(),
+            longest_return_ms: u64::from(longest_return_s) * 1_000,
+            quiet_since_ms: None,
+            is_final: false,
+        }
+    }
+
+    pub(super) fn see(&mut self, now_ms: u64, status: Status) {
+        let Gauges { admitted, inside, seats, .. } = status.gauges;
+        if !self.stops_queue || !status.sold_out || admitted + inside > 0 || seats.held > 0 {
+            self.quiet_since_ms = None;
+            return;
+        }
+        let quiet_ms = now_ms - *self.quiet_since_ms.get_or_insert(now_ms);
+        // The status does not tell seats that are about to return from those that are blocked for good.
+        let has_blocked = seats.free + seats.booked < self.seats;
+        self.is_final |= !has_blocked || quiet_ms >= self.longest_return_ms;
+    }
+
+    /// Whether nobody in the queue will be admitted any more.
+    pub(super) fn is_final(&self) -> bool {
+        self.is_final
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tally::Seats;
+
+    #[test]
+    fn a_sale_is_over_once_no_seat_can_return() {
+        let is_final = |statuses: &[(u64, u64, u64)]| {
+            let mut sellout = Sellout {
+                stops_queue: true,
+                seats: 10,
+                longest_return_ms: 40,
+                quiet_since_ms: None,
+                is_final: false,
+            };
+            for &(at_ms, held, booked) in statuses {
+                let gauges = Gauges { seats: Seats { free: 0, held, booked }, ..Gauges::default() };
+                sellout.see(at_ms, Status { sold_out: true, gauges });
+            }
+            sellout.is_final()
+        };
+        assert!(is_final(&[(0, 0, 10)]));
+        assert!(!is_final(&[(0, 2, 8), (90, 2, 8)]), "a hold can expire");
+        assert!(!is_final(&[(0, 0, 8), (30, 1, 8), (35, 0, 9), (74, 0, 9)]), "a seat may be withheld");
+        assert!(is_final(&[(0, 0, 8), (40, 0, 8)]), "two seats are blocked for good");
+    }
+}
