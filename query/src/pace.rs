@@ -1,7 +1,7 @@
 //! How fast a line moves, and when a visitor's turn may come.
 //!
 //! Measured are the admissions of the last five minutes, or since the last
-//! pause, in buckets of ten seconds of event time. The first bucket with an
+//! pause or idle time, in buckets of ten seconds of event time. The first bucket with an
 //! admission only starts the measurement, since it began somewhere within; the
 //! last one is not over yet. With `k` whole buckets between, of mean `m`, somebody behind `n - 1`
 //! present visitors is expected to be admitted after `n / m` buckets.
@@ -30,6 +30,7 @@
 //! bound allows for three times the pace.
 
 use serde::Serialize;
+use usher_events::event::TicketState;
 use usher_events::policy::Policy;
 use usher_events::states::OpeningState;
 use usher_events::time::{Timestamp, rfc3339};
@@ -191,6 +192,7 @@ impl Measured {
         if window >= end {
             return None;
         }
+        let window = last_idle_bucket(status, window, end).unwrap_or(window);
         let (first, _) = status.outflow.range(window..end).next()?;
         let starts = (first + BUCKET_MS..end).step_by(usize::try_from(BUCKET_MS).ok()?);
         let counts: Vec<u32> = starts.map(|start| status.outflow.get(&start).copied().unwrap_or(0)).collect();
@@ -216,6 +218,19 @@ impl Measured {
         let late = if a > 0.0 { (b + root) / (2.0 * a) } else { f64::INFINITY };
         (n / mean * BUCKET_S, early * BUCKET_S, late * BUCKET_S)
     }
+}
+
+/// The start of the last bucket from `from` to `end` that had no admission because nobody was waiting, if a queue
+/// has formed since. Such time says nothing about how fast that queue moves.
+fn last_idle_bucket(status: &OpeningStatus, from: i64, end: i64) -> Option<i64> {
+    let waiting = u64::from(status.count(TicketState::Waiting));
+    let starts = (from / BUCKET_MS..end / BUCKET_MS).rev().map(|bucket| bucket * BUCKET_MS);
+    starts.filter(|start| !status.outflow.contains_key(start)).find(|start| {
+        let [joined, admitted] = [&status.inflow, &status.outflow]
+            .map(|flow| flow.range(start + BUCKET_MS..).map(|(_, count)| u64::from(*count)).sum::<u64>());
+        // Later joins account for everybody who was admitted since or still waits.
+        joined > 0 && joined >= admitted + waiting
+    })
 }
 
 /// The variance of a bucket, as it shows in whole blocks of `size` buckets,
@@ -363,6 +378,23 @@ mod tests {
         // Nothing is measured yet: the rules tell.
         status.admits_since = Timestamp(NOW);
         assert_eq!(Pace::of(&status, Timestamp(NOW)).unwrap().basis(), "policy");
+    }
+
+    #[test]
+    fn time_with_an_empty_queue_is_not_taken_for_a_slow_line_but_a_stall_is() {
+        let back = HOUR_MS - 30_000;
+        let admissions: Vec<i64> =
+            flow(|| 250.0).into_iter().filter(|at| !(back - 240_000..back).contains(at)).collect();
+        let mut status = status(&admissions);
+        status.counts.insert(TicketState::Waiting, 52);
+        let admitted: u32 = status.outflow.range(back..).map(|(_, count)| count).sum();
+        let mut told_s = |joined| {
+            status.inflow.insert(back, joined);
+            let eta = Pace::of(&status, Timestamp(NOW)).unwrap().eta(51, None, Timestamp(NOW));
+            [eta.expected, eta.late].map(|at| at.ms_since(Timestamp(NOW)) / 1_000)
+        };
+        assert_eq!(told_s(admitted + 52), [13, 17]);
+        assert!(told_s(10)[0] > 60, "the others were waiting all that time");
     }
 
     #[test]
