@@ -9,7 +9,7 @@ use clap::Args;
 use serde::Serialize;
 use usher_audit::history::History;
 use usher_audit::judge::Judge;
-use usher_audit::referee::{Rule, Totals};
+use usher_audit::referee::{DoubleBooking, Duplicate, Rule, Totals};
 use usher_audit::words::{count, some};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
@@ -57,6 +57,8 @@ struct Findings {
     void: u64,
     totals: Totals,
     rules: Vec<Finding>,
+    /// Showings that share an external id. Only a double booking fails the check.
+    duplicates: Vec<Duplicate>,
     /// What people are shown, if that was asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
     screens: Option<Compared>,
@@ -137,8 +139,10 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     if let Some(opening) = options.opening.as_ref().filter(|_| openings == 0) {
         return Err(Failure::Asked(format!("{} has no records of opening `{opening}`", read.place)));
     }
+    let duplicates = read.judge.referee.duplicates();
     let found = Findings {
         held: read.judge.referee.broken() == 0
+            && duplicates.iter().all(|duplicate| duplicate.double_bookings.is_empty())
             && screens.as_ref().is_none_or(|screens| screens.differences.is_empty())
             && published.as_ref().is_none_or(|published| published.differences.is_empty()),
         log: read.place.clone(),
@@ -148,6 +152,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
         void: read.judge.void,
         totals: read.judge.referee.totals(),
         rules: findings(&read.judge),
+        duplicates,
         screens,
         published,
     };
@@ -187,6 +192,21 @@ fn as_of(read: &Read) -> String {
     AsOf::several(written.copied().collect()).to_string()
 }
 
+fn duplicate(Duplicate { external_id, showings, double_bookings }: &Duplicate) -> String {
+    let showings: Vec<String> = showings.iter().map(ToString::to_string).collect();
+    let shared = format!("showings share the external id `{external_id}`: {}", showings.join(", "));
+    if double_bookings.is_empty() {
+        return format!("  WARNING {shared}; each of them can sell the same seat\n");
+    }
+    let seats = some(double_bookings.len(), "seat was", "seats were");
+    let mut text = format!("  BROKEN  {shared}; {seats} booked twice\n");
+    for DoubleBooking { seat, since, showings: [first, second] } in double_bookings.iter().take(EXAMPLES) {
+        text +=
+            &format!("            seat {seat} was booked in {second} at {since}, while booked in {first}\n");
+    }
+    text
+}
+
 fn text(found: &Findings, is_cut: bool) -> String {
     let mut text = match found.held {
         true => "Every rule held\n".to_owned(),
@@ -201,6 +221,7 @@ fn text(found: &Findings, is_cut: bool) -> String {
             text += &format!("            {example}\n");
         }
     }
+    text.extend(found.duplicates.iter().map(duplicate));
     if let Some(screens) = &found.screens {
         let (seats, tickets) =
             (some(screens.seats, "seat", "seats"), some(screens.tickets, "ticket", "tickets"));

@@ -104,6 +104,11 @@ impl Act {
     }
 }
 
+/// Whether `usher rehearse` played the opening with this id and first title.
+pub(crate) fn is_rehearsal(opening: &str, title: &str) -> bool {
+    title == "A rehearsal" || opening.starts_with("rehearsal-")
+}
+
 /// The log of one opening, in order.
 #[derive(Debug, Default)]
 pub struct History {
@@ -126,6 +131,9 @@ pub struct History {
     pub records: u64,
     pub first: (Moment, Hash),
     pub last: (Moment, Hash),
+    /// Joins under a limit per source that had neither a claim nor a source.
+    pub joins_without_source: u64,
+    limits_sources: bool,
     changes: stock::Changes,
     is_taken_over: bool,
     places: HashMap<Ticket, u32>,
@@ -154,6 +162,11 @@ impl History {
         {
             self.sales.reseat(showing, &shown.hall, &moved);
         }
+        if let Event::OpeningScheduled(OpeningScheduled { policy, .. })
+        | Event::PolicyChanged(PolicyChanged { policy, .. }) = &**event
+        {
+            self.limits_sources = policy.max_per_source.is_some();
+        }
         let added = self.halls.see(event);
         self.happened(when, event, &headers.actor);
         let entries = ledger::entries(event, Some(ActedBy::read(&headers.actor)));
@@ -168,7 +181,8 @@ impl History {
             Cause::Held => entry.is_house(),
             _ => false,
         });
-        if is_act {
+        // Keeping seats blocked changes no seat, so it has no entry.
+        if is_act || matches!(**event, Event::SeatsBlocked(_)) {
             self.act(when, &headers.actor, event);
         }
     }
@@ -193,6 +207,8 @@ impl History {
                 let state = if joined.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
                 let visitor = u32::try_from(self.visitors.len()).unwrap_or(u32::MAX);
                 let (ticket, number) = (joined.ticket, joined.number.unwrap_or(0));
+                let is_unknown = joined.source.is_none() && joined.subject.is_none();
+                self.joins_without_source += u64::from(self.limits_sources && is_unknown);
                 self.places.insert(ticket, visitor);
                 self.visitors.push(Visitor { ticket, number, joined: when, state });
                 self.steps.push(Step { visitor, when, how: How::Joined, became: state, until: None });

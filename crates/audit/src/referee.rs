@@ -3,9 +3,13 @@
 //!
 //! Feed it the events that count, in order; it remembers what broke.
 
+mod duplicates;
+mod joins;
 mod line;
 mod lobby;
 mod payments;
+mod phases;
+mod returns;
 mod rule;
 mod seats;
 #[cfg(test)]
@@ -16,16 +20,21 @@ use std::fmt;
 
 use hashbrown::HashMap;
 use serde::Serialize;
-use usher_events::event::Event;
+use usher_events::event::{Event, OpeningScheduled, PolicyChanged};
 use usher_events::ids::OpeningId;
+use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
+use duplicates::Performances;
+use joins::{Before, Joins};
 use line::Line;
 use payments::Payments;
+use returns::Returns;
 use seats::Seats;
 
+pub use duplicates::{DoubleBooking, Duplicate, ShowingOf};
 pub use rule::{Broken, Rule, Time};
 
 /// The most violations that are kept; all are counted.
@@ -50,6 +59,10 @@ impl Fact<'_> {
     /// Whether a deadline caused it, and no person.
     pub fn is_by_timer(&self) -> bool {
         self.actor.starts_with("timer:")
+    }
+
+    fn is_by_operator(&self) -> bool {
+        self.actor.starts_with("operator:")
     }
 }
 
@@ -107,9 +120,32 @@ pub struct Totals {
 #[derive(Debug, Default)]
 struct Watched {
     partition: Partition,
+    policy: Policy,
     line: Line,
     seats: Seats,
     payments: Payments,
+    joins: Joins,
+    returns: Returns,
+    performances: Performances,
+}
+
+impl Watched {
+    fn see(&mut self, fact: Fact<'_>, totals: &mut Totals, broken: &mut Vec<Broken>) {
+        let Self { policy, line, seats, payments, .. } = self;
+        let before = Before { policy, line, seats, payments };
+        phases::check(fact, policy, line, broken);
+        self.joins.see(fact, before, broken);
+        self.returns.see(fact, before, broken);
+        self.performances.see(fact.opening, fact.event, seats);
+        line.see(fact, policy, totals, broken);
+        payments.see(fact.event, seats, totals, broken);
+        seats.see(fact.event, totals, broken);
+        if let Event::OpeningScheduled(OpeningScheduled { policy, .. })
+        | Event::PolicyChanged(PolicyChanged { policy, .. }) = fact.event
+        {
+            self.policy.clone_from(policy);
+        }
+    }
 }
 
 /// Watches any number of openings.
@@ -128,10 +164,8 @@ impl Referee {
             let (partition, seats) = (fact.partition, Seats::new());
             Watched { partition, seats, ..Watched::default() }
         });
-        let (totals, mut broken) = (&mut self.totals, Vec::new());
-        watched.line.see(fact, totals, &mut broken);
-        watched.payments.see(fact.event, &mut watched.seats, totals, &mut broken);
-        watched.seats.see(fact.event, totals, &mut broken);
+        let mut broken = Vec::new();
+        watched.see(fact, &mut self.totals, &mut broken);
         for broken in broken {
             self.note(fact.offset, fact.opening, broken);
         }
@@ -165,6 +199,11 @@ impl Referee {
     /// How often a rule was broken.
     pub fn broken_of(&self, rule: Rule) -> u64 {
         self.broken.get(&rule).copied().unwrap_or(0)
+    }
+
+    /// Showings that share an external id. Call this after the whole log has been read.
+    pub fn duplicates(&self) -> Vec<Duplicate> {
+        duplicates::find(self.openings.iter().map(|(opening, watched)| (opening, &watched.performances)))
     }
 
     /// What happened.

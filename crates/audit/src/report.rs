@@ -19,6 +19,7 @@ mod money;
 mod order;
 mod plot;
 mod proof;
+mod removals;
 mod seats;
 mod staff_actions;
 mod timeline;
@@ -34,6 +35,7 @@ use crate::judge::Judge;
 use crate::words::{Clock, Language};
 
 pub use figures::Figures;
+pub use removals::{Removal, SourceRuling};
 
 const STYLE: &str = include_str!("report/page.css");
 
@@ -123,6 +125,7 @@ impl Page<'_> {
             self.timeline(),
             self.order(),
             self.draw(),
+            self.removals(),
             self.seats(),
             self.money(),
             self.staff_actions(),

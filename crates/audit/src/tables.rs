@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 use usher_events::time::Timestamp;
 
-use crate::history::History;
+use crate::history::{History, is_rehearsal};
 
 /// What a column holds. Each may be empty.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -135,7 +135,7 @@ impl History {
     /// Whether `usher rehearse` played it.
     pub fn is_rehearsal(&self) -> bool {
         let title = self.announced().map_or("", |event| event.title.as_str());
-        title == "A rehearsal" || self.name().starts_with("rehearsal-")
+        is_rehearsal(&self.name(), title)
     }
 
     /// Everything before it is in the tables.

@@ -68,8 +68,9 @@ impl Rule {
         match rule {
             audit::Rule::Order => Self::Order,
             audit::Rule::Capacity => Self::Capacity,
-            audit::Rule::Entry => Self::Entry,
-            audit::Rule::Seats => Self::Seats,
+            audit::Rule::Entry | audit::Rule::Joins | audit::Rule::Phases => Self::Entry,
+            audit::Rule::Seats | audit::Rule::Returns => Self::Seats,
+            audit::Rule::Removals => Self::Kept,
             audit::Rule::Shares => Self::Shares,
             audit::Rule::Payments => Self::Once,
             audit::Rule::Unchanged => Self::Durable,

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingChanged};
+use usher_events::ids::{SeatId, ShowingId};
 use usher_events::ledger::Entry;
 use usher_events::states::SeatState;
 use usher_log::record::Offset;
@@ -14,7 +15,7 @@ use crate::halls::{Hall, Halls, Shown};
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Stock {
     pub when: Moment,
-    /// Neither blocked, nor the house's, nor in a cancelled showing.
+    /// Neither blocked, nor the house's, nor in a cancelled showing. Withheld seats count, as they come back.
     pub for_sale: i64,
     pub held: i64,
     pub sold: i64,
@@ -39,6 +40,8 @@ enum Change {
     Showing(Box<Shown>, bool),
     /// Seats of its hall at that time, their new state, and whether the house has them.
     Seats(Box<[u32]>, SeatState, bool),
+    /// Returned seats, which are blocked for a while.
+    Withheld(Box<[u32]>),
 }
 
 /// Every change of seats, with the showing's place in the list.
@@ -68,12 +71,22 @@ impl Changes {
         {
             shown(at, matches!(event, Event::HallChanged(HallChanged { fresh: true, .. })));
         }
-        self.0.extend(entries.iter().filter_map(|entry| {
-            let at = halls.find(entry.showing?)?;
+        let find = |showing: &ShowingId, seats: &[SeatId]| {
+            let at = halls.find(showing)?;
             let hall = &halls.shown(at)?.hall;
-            let seats = entry.seats.iter().filter_map(|seat| hall.find(seat)).collect();
+            Some((at, seats.iter().filter_map(|seat| hall.find(seat)).collect()))
+        };
+        self.0.extend(entries.iter().filter_map(|entry| {
+            let (at, seats) = find(entry.showing?, entry.seats)?;
             Some((when, at, Change::Seats(seats, entry.state()?, entry.is_house())))
         }));
+        if let Event::SeatsBlocked(event) = event {
+            let withheld = event.until.and_then(|_| find(&event.showing, &event.seats));
+            self.0.extend(withheld.map(|(at, seats)| (when, at, Change::Withheld(seats))));
+            let kept = find(&event.showing, &event.kept);
+            self.0
+                .extend(kept.map(|(at, seats)| (when, at, Change::Seats(seats, SeatState::Blocked, false))));
+        }
     }
 }
 
@@ -83,6 +96,7 @@ struct Seat {
     is_house: bool,
     /// Whether only the house can hold it.
     is_kept: bool,
+    is_withheld: bool,
 }
 
 /// One showing during a replay.
@@ -98,14 +112,16 @@ impl Replay {
     fn counts(&self, seat: Seat) -> [bool; 3] {
         let is_taken = |state| seat.state == state && !seat.is_house && !self.is_cancelled;
         let (held, sold) = (is_taken(SeatState::Held), is_taken(SeatState::Booked));
-        [held || sold || seat.state == SeatState::Free && !seat.is_kept && !self.is_cancelled, held, sold]
+        let is_left = seat.state == SeatState::Free || seat.is_withheld;
+        [held || sold || is_left && !seat.is_kept && !self.is_cancelled, held, sold]
     }
 
     fn apply(&mut self, change: &Change, stock: &mut Stock) {
         match change {
             Change::Showing(shown, fresh) => {
                 self.seats.iter().for_each(|seat| stock.add(-1, self.counts(*seat)));
-                let free = Seat { state: SeatState::Free, is_house: false, is_kept: false };
+                let free =
+                    Seat { state: SeatState::Free, is_house: false, is_kept: false, is_withheld: false };
                 let mut seats = vec![free; shown.hall.seats.len()];
                 shown.hall.blocked.iter().for_each(|seat| seats[*seat as usize].state = SeatState::Blocked);
                 for (seat, before) in seats.iter_mut().zip(self.in_hall(&shown.hall)).filter(|_| !fresh) {
@@ -116,12 +132,22 @@ impl Replay {
                 self.seats.iter().for_each(|seat| stock.add(1, self.counts(*seat)));
             }
             Change::Seats(seats, state, is_house) => {
-                for at in seats.iter().map(|seat| *seat as usize) {
-                    stock.add(-1, self.counts(self.seats[at]));
-                    (self.seats[at].state, self.seats[at].is_house) = (*state, *is_house);
-                    stock.add(1, self.counts(self.seats[at]));
-                }
+                self.update(seats, stock, |seat| Seat {
+                    state: *state,
+                    is_house: *is_house,
+                    is_withheld: false,
+                    ..seat
+                });
             }
+            Change::Withheld(seats) => self.update(seats, stock, |seat| Seat { is_withheld: true, ..seat }),
+        }
+    }
+
+    fn update(&mut self, seats: &[u32], stock: &mut Stock, change: impl Fn(Seat) -> Seat) {
+        for at in seats.iter().map(|seat| *seat as usize) {
+            stock.add(-1, self.counts(self.seats[at]));
+            self.seats[at] = change(self.seats[at]);
+            stock.add(1, self.counts(self.seats[at]));
         }
     }
 

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use hashbrown::HashMap;
+use hashbrown::{HashMap, HashSet};
 use usher_events::event::{Event, TAKEOVER_GRACE_S, TicketMoved, TicketState, VisitorsAdmitted};
 use usher_events::ids::Ticket;
+use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_events::{sale_events, setup_events, writer_events};
 
@@ -29,7 +30,10 @@ pub(super) struct Line {
     /// How many are admitted or inside.
     taken: u32,
     is_closed: bool,
-    capacity: u32,
+    /// Whether the lobby has closed and the draw is still to come.
+    is_drawing: bool,
+    /// Waiting tickets that need no heartbeats.
+    waitlist: HashSet<Ticket>,
     last_number: u32,
     lobby: Lobby,
     /// Who took whose place over before the draw.
@@ -43,6 +47,22 @@ fn takes_a_slot(state: TicketState) -> bool {
 impl Line {
     pub(super) fn state(&self, ticket: &Ticket) -> Option<TicketState> {
         self.places.get(ticket).map(|place| place.state)
+    }
+
+    pub(super) fn is_closed(&self) -> bool {
+        self.is_closed
+    }
+
+    /// Whether the writer runs due timers before each command. It does not while it computes the draw.
+    pub(super) fn runs_timers(&self) -> bool {
+        !self.is_drawing && !self.is_closed
+    }
+
+    /// When the last of the visits under way ends.
+    pub(super) fn last_visit_ends(&self) -> Option<Timestamp> {
+        let inside =
+            self.deadlines.iter().filter(|(ticket, _)| self.state(ticket) == Some(TicketState::Inside));
+        inside.map(|(_, until)| *until).max()
     }
 
     /// Notes what a ticket is from now on.
@@ -64,6 +84,9 @@ impl Line {
             self.present.insert(number);
         } else if before == TicketState::Waiting {
             self.present.remove(&number);
+            if !self.waitlist.is_empty() {
+                self.waitlist.remove(&ticket);
+            }
         }
         totals.ended += u64::from(state.is_final() && !before.is_final());
     }
@@ -103,6 +126,7 @@ impl Line {
         if self.is_closed && self.taken == 0 {
             (self.places, self.present) = (HashMap::new(), BTreeSet::new());
             (self.deadlines, self.moved) = (HashMap::new(), HashMap::new());
+            self.waitlist = HashSet::new();
         }
     }
 
@@ -112,13 +136,15 @@ impl Line {
         self.deadlines.values_mut().for_each(|until| *until = (*until).max(floor));
     }
 
-    pub(super) fn see(&mut self, fact: Fact<'_>, totals: &mut Totals, broken: &mut Vec<Broken>) {
+    pub(super) fn see(
+        &mut self,
+        fact: Fact<'_>,
+        policy: &Policy,
+        totals: &mut Totals,
+        broken: &mut Vec<Broken>,
+    ) {
         match fact.event {
-            Event::OpeningScheduled(event) => {
-                self.capacity = event.policy.capacity;
-                self.lobby.scheduled(event);
-            }
-            Event::PolicyChanged(event) => self.capacity = event.policy.capacity,
+            Event::OpeningScheduled(event) => self.lobby.scheduled(event),
             Event::VisitorJoined(event) => {
                 totals.joined += 1;
                 let (ticket, number, mut state) =
@@ -141,13 +167,15 @@ impl Line {
                 let staying = lobby.filter(|(_, place)| !place.state.is_final());
                 let cohort = staying.map(|(ticket, _)| *ticket).collect();
                 self.last_number = self.lobby.closed(event, cohort, broken);
+                self.is_drawing = true;
             }
             Event::DrawHeld(event) => {
                 let order = self.lobby.drawn(event, broken);
                 totals.drawn += order.len() as u64;
                 self.drawn(order, totals);
+                self.is_drawing = false;
             }
-            Event::VisitorsAdmitted(event) => self.admitted(event, totals, broken),
+            Event::VisitorsAdmitted(event) => self.admitted(event, policy, totals, broken),
             Event::AdmissionsExpired(event) => {
                 totals.missed += (event.away.len() + event.spent.len()) as u64;
                 self.ran_out(Time::Entry, &event.away, event.at, broken);
@@ -157,6 +185,8 @@ impl Line {
             }
             Event::VisitorsWentAway(event) => {
                 totals.went_away += event.tickets.len() as u64;
+                let waitlisted = event.tickets.iter().filter(|ticket| self.waitlist.contains(*ticket));
+                broken.extend(waitlisted.map(|ticket| Broken::WaitlistSkipped { ticket: *ticket }));
                 self.all_become(&event.tickets, TicketState::Away, totals);
             }
             Event::VisitorsReturned(event) => {
@@ -192,22 +222,35 @@ impl Line {
             }
             Event::OpeningClosed(_) => self.is_closed = true,
             Event::TicketsRemoved(event) => {
-                event.visits.iter().for_each(|visit| self.becomes(visit.ticket, visit.state, totals));
+                for visit in &event.visits {
+                    // Otherwise a removal could make somebody present, or let them in.
+                    if !matches!(visit.state, TicketState::Spent | TicketState::Done) {
+                        broken.push(Broken::RemovedAs { ticket: visit.ticket, state: visit.state });
+                    }
+                    self.becomes(visit.ticket, visit.state, totals);
+                }
             }
-            Event::VisitorWaitlisted(_)
-            | Event::SourceRuled(_)
-            | setup_events!()
-            | sale_events!()
-            | writer_events!() => return,
+            Event::VisitorWaitlisted(event) => {
+                let (ticket, state) = (event.ticket, self.state(&event.ticket));
+                if state == Some(TicketState::Waiting) && policy.waitlist_enter_within_s.is_some() {
+                    self.waitlist.insert(ticket);
+                } else {
+                    broken.push(Broken::NoWaitlist { ticket, state });
+                }
+            }
+            Event::SourceRuled(_) | setup_events!() | sale_events!() | writer_events!() => return,
         }
         self.rest();
     }
 
-    /// Seats are chosen inside, and by the house.
+    /// Visitors choose seats while inside and until the close. The box office may at any time.
     fn chose(&self, ticket: Ticket, broken: &mut Vec<Broken>) {
         let state = self.state(&ticket);
-        if ticket != Ticket::HOUSE && state != Some(TicketState::Inside) {
-            broken.push(Broken::HeldOutside { ticket, state });
+        match state {
+            _ if ticket == Ticket::HOUSE => {}
+            Some(TicketState::Inside) if self.is_closed => broken.push(Broken::HeldAfterClose { ticket }),
+            Some(TicketState::Inside) => {}
+            _ => broken.push(Broken::HeldOutside { ticket, state }),
         }
     }
 
@@ -244,7 +287,13 @@ impl Line {
         }
     }
 
-    fn admitted(&mut self, event: &VisitorsAdmitted, totals: &mut Totals, broken: &mut Vec<Broken>) {
+    fn admitted(
+        &mut self,
+        event: &VisitorsAdmitted,
+        policy: &Policy,
+        totals: &mut Totals,
+        broken: &mut Vec<Broken>,
+    ) {
         for admitted in &event.admitted {
             totals.admitted += 1;
             let (ticket, told) = (admitted.ticket, admitted.number);
@@ -259,11 +308,18 @@ impl Line {
             if let Some(first) = self.present.first().copied().filter(|first| *first < number) {
                 broken.push(Broken::Inversion { admitted: number, first });
             }
+            if self.waitlist.contains(&ticket) {
+                let until = event.at.plus_s(policy.waitlist_enter_within_s.unwrap_or(0));
+                // Without the flag the shop would not notify them.
+                if event.enter_by < until || !event.waitlist {
+                    broken.push(Broken::WaitlistAdmission { ticket, until });
+                }
+            }
             self.becomes(ticket, TicketState::Admitted, totals);
             self.deadlines.insert(ticket, event.enter_by);
         }
-        if self.taken > self.capacity {
-            broken.push(Broken::OverCapacity { taken: self.taken, capacity: self.capacity });
+        if self.taken > policy.capacity {
+            broken.push(Broken::OverCapacity { taken: self.taken, capacity: policy.capacity });
         }
         totals.most_in_window = totals.most_in_window.max(self.taken);
     }

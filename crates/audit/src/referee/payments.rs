@@ -4,7 +4,7 @@ use std::hash::BuildHasher;
 
 use hashbrown::{DefaultHashBuilder, HashMap, HashSet};
 use usher_events::event::{BookingCancelled, BookingConfirmed, Event, RefundDue, RefundReason};
-use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, Ticket};
+use usher_events::ids::{BookingId, Hash, HoldId, PaymentReference, ShowingId, Ticket};
 use usher_events::states::HoldState;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
@@ -14,10 +14,10 @@ use super::{Broken, Totals};
 /// Who somebody is: by their claim where there was one, else by their ticket.
 /// Half of a hash tells all apart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-struct Person([u8; 16]);
+pub(super) struct Person([u8; 16]);
 
 impl Person {
-    fn of(hash: &[u8; 32]) -> Self {
+    pub(super) fn of(hash: &[u8; 32]) -> Self {
         let mut half = [0; 16];
         half.copy_from_slice(&hash[..16]);
         Self(half)
@@ -30,8 +30,8 @@ pub(super) struct Payments {
     /// By the hold's place in the list, and what the payment's name hashes to.
     settled: HashSet<(u32, u64)>,
     hasher: DefaultHashBuilder,
-    /// The hold of each booking, by its place, and how many seats are booked.
-    bookings: HashMap<BookingId, (u32, u16)>,
+    /// The hold of each booking, by its place, how many seats are booked, and for whom.
+    bookings: HashMap<BookingId, (u32, u16, Person)>,
     claims: HashMap<Ticket, Hash>,
     /// How many seats each person has booked, with all of their tickets.
     booked: HashMap<Person, u32>,
@@ -78,7 +78,7 @@ impl Payments {
             }
             Event::BookingCancelled(event) => self.cancelled(event, seats, broken),
             Event::BookingMoved(event) => match self.bookings.get(&event.booking) {
-                Some((at, _)) => seats.move_booking(*at, event, broken),
+                Some((at, ..)) => seats.move_booking(*at, event, broken),
                 None => seats.give_back(HoldId(event.booking.0), &event.showing, &event.left, broken),
             },
             setup_events!() | queue_events!() | sale_events!() | writer_events!() => {}
@@ -92,7 +92,18 @@ impl Payments {
         }
     }
 
-    fn person(&self, ticket: &Ticket) -> Person {
+    /// The people with booked seats in a showing.
+    pub(super) fn buyers_in(&self, showing: &ShowingId, seats: &Seats) -> impl Iterator<Item = Person> {
+        let is_in = seats.is_hold_in(showing);
+        let bookings = self.bookings.values().filter(move |(at, booked, _)| *booked > 0 && is_in(*at));
+        bookings.map(|(.., person)| *person)
+    }
+
+    pub(super) fn booked_by(&self, person: Person) -> u32 {
+        self.booked.get(&person).copied().unwrap_or(0)
+    }
+
+    pub(super) fn person(&self, ticket: &Ticket) -> Person {
         self.claims.get(ticket).map_or_else(|| Person::of(&ticket.0), |claim| Person::of(&claim.0))
     }
 
@@ -105,7 +116,8 @@ impl Payments {
         }
         let Some((at, hold)) = found else { return };
         let (ticket, more) = (event.ticket, count(&event.seats));
-        self.bookings.insert(event.booking, (at, u16::try_from(more).unwrap_or(u16::MAX)));
+        self.bookings
+            .insert(event.booking, (at, u16::try_from(more).unwrap_or(u16::MAX), self.person(&ticket)));
         if ticket == Ticket::HOUSE {
             return;
         }
@@ -134,15 +146,17 @@ impl Payments {
     }
 
     fn cancelled(&mut self, event: &BookingCancelled, seats: &mut Seats, broken: &mut Vec<Broken>) {
-        let person = self.person(&event.ticket);
-        let Some((at, booked)) = self.bookings.get_mut(&event.booking) else {
+        let Some((at, booked, person)) = self.bookings.get_mut(&event.booking) else {
             // Of a booking that never was, nothing can be given back.
             return seats.give_back(HoldId(event.booking.0), &event.showing, &event.freed, broken);
         };
         let freed = u32::from(*booked).saturating_sub(count(&event.remaining));
         *booked = u16::try_from(event.remaining.len()).unwrap_or(u16::MAX);
         seats.give_back(seats.id_of(*at), &event.showing, &event.freed, broken);
-        if let Some(has) = self.booked.get_mut(&person) {
+        if event.blocked.is_some() {
+            seats.block(&event.showing, &event.freed);
+        }
+        if let Some(has) = self.booked.get_mut(&*person) {
             *has = has.saturating_sub(freed);
         }
     }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use usher_events::event::{RefundReason, TicketState};
-use usher_events::ids::{Hash, HoldId, PaymentReference, SeatId, ShowingId, Ticket};
+use usher_events::ids::{Hash, HoldId, PaymentReference, SeatId, ShowingId, Source, Ticket};
 use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
@@ -22,12 +22,16 @@ pub enum Rule {
     Shares,
     Payments,
     Deadlines,
+    Joins,
+    Removals,
+    Returns,
+    Phases,
     Unchanged,
 }
 
 impl Rule {
     /// All of them, in the order in which people ask.
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 14] = [
         Self::Draw,
         Self::Numbers,
         Self::Order,
@@ -37,6 +41,10 @@ impl Rule {
         Self::Shares,
         Self::Payments,
         Self::Deadlines,
+        Self::Joins,
+        Self::Removals,
+        Self::Returns,
+        Self::Phases,
         Self::Unchanged,
     ];
 
@@ -52,6 +60,10 @@ impl Rule {
             Self::Shares => "nobody books more seats than one person may have",
             Self::Payments => "each payment is settled once, and as the rules say",
             Self::Deadlines => "nobody's time ends before they were told",
+            Self::Joins => "joins follow the rules for claims, sources and rejoining",
+            Self::Removals => "only operators remove tickets, with a reason, and the holds are released",
+            Self::Returns => "returned seats are withheld as the policy requires",
+            Self::Phases => "phases start on time and as announced",
             Self::Unchanged => "nothing is changed afterwards",
         }
     }
@@ -113,6 +125,47 @@ pub enum Broken {
     RefusedPayment { hold: HoldId, payment: PaymentReference, reason: RefundReason },
     #[error("ticket {ticket} had time until {until}, and lost it before")]
     TooEarly { ticket: Ticket, time: Time, until: Timestamp },
+    #[error("ticket {ticket} held seats after the close")]
+    HeldAfterClose { ticket: Ticket },
+    #[error("ticket {ticket} was marked away while on the waitlist")]
+    WaitlistSkipped { ticket: Ticket },
+    #[error(
+        "ticket {ticket} joined the waitlist without one in the policy, or without waiting; it was {}",
+        name(state)
+    )]
+    NoWaitlist { ticket: Ticket, state: Option<TicketState> },
+    #[error("ticket {ticket} was on the waitlist, but was not notified or not given until {until} to enter")]
+    WaitlistAdmission { ticket: Ticket, until: Timestamp },
+    #[error("ticket {ticket} joined without the claim that the policy requires")]
+    NoClaim { ticket: Ticket },
+    #[error("ticket {ticket} joined although the same person's ticket {earlier} was {}", name(state))]
+    JoinedAgain { ticket: Ticket, earlier: Ticket, state: Option<TicketState> },
+    #[error("source {from} has {tickets} live tickets, and the limit is {max_tickets}")]
+    SourceLimit { from: Source, tickets: u32, max_tickets: u32 },
+    #[error("ticket {ticket} joined from the blocked source {from}")]
+    SourceBlocked { ticket: Ticket, from: Source },
+    #[error("the rule for source {from} was changed by {actor}, who is not an operator")]
+    SourceRuledBy { from: Source, actor: String },
+    #[error("tickets were removed by {actor}, who is not an operator")]
+    RemovedBy { actor: String },
+    #[error("tickets were removed without a reason")]
+    RemovedWithoutReason,
+    #[error("ticket {ticket} was removed with source {from}, but is not a live ticket of that source")]
+    RemovedFromOtherSource { ticket: Ticket, from: Source },
+    #[error("ticket {ticket} is {} after its removal", name(state))]
+    RemovedAs { ticket: Ticket, state: TicketState },
+    #[error("ticket {ticket} was removed, but its hold {hold} was not released")]
+    RemovedWithHold { ticket: Ticket, hold: HoldId },
+    #[error("seat {seat} of {showing} was returned and taken again without being withheld")]
+    NotWithheld { showing: ShowingId, seat: SeatId },
+    #[error("seats of {showing} were withheld until {until}, which is not after {earliest}")]
+    WithheldTooBriefly { showing: ShowingId, until: Timestamp, earliest: Timestamp },
+    #[error("a timer put seat {seat} of {showing} on sale before its time, or although staff had blocked it")]
+    UnblockedEarly { showing: ShowingId, seat: SeatId },
+    #[error("a timer changed the policy, but not to an announced phase that was due")]
+    PhaseNotAnnounced,
+    #[error("the phase that was announced for {starts_at} had not started")]
+    PhaseLate { starts_at: Timestamp },
     #[error("it does not follow from the record before it: one of the two was changed")]
     Changed,
     #[error(
@@ -138,9 +191,14 @@ impl Broken {
         match self {
             Self::Lobby { .. } | Self::Seed | Self::Beacon { .. } | Self::DrawnOrder { .. } => Rule::Draw,
             Self::Numbering { .. } | Self::WrongNumber { .. } => Rule::Numbers,
-            Self::Inversion { .. } | Self::NotInLine { .. } => Rule::Order,
+            Self::Inversion { .. }
+            | Self::NotInLine { .. }
+            | Self::WaitlistSkipped { .. }
+            | Self::NoWaitlist { .. } => Rule::Order,
             Self::OverCapacity { .. } => Rule::Capacity,
-            Self::EnteredUnasked { .. } | Self::HeldOutside { .. } => Rule::Entry,
+            Self::EnteredUnasked { .. } | Self::HeldOutside { .. } | Self::HeldAfterClose { .. } => {
+                Rule::Entry
+            }
             Self::SeatTwice { .. }
             | Self::NotForSale { .. }
             | Self::NotTheirs { .. }
@@ -149,7 +207,21 @@ impl Broken {
             Self::SettledTwice { .. } | Self::NotBookable { .. } | Self::RefusedPayment { .. } => {
                 Rule::Payments
             }
-            Self::TooEarly { .. } => Rule::Deadlines,
+            Self::TooEarly { .. } | Self::WaitlistAdmission { .. } => Rule::Deadlines,
+            Self::NoClaim { .. }
+            | Self::JoinedAgain { .. }
+            | Self::SourceLimit { .. }
+            | Self::SourceBlocked { .. }
+            | Self::SourceRuledBy { .. } => Rule::Joins,
+            Self::RemovedBy { .. }
+            | Self::RemovedWithoutReason
+            | Self::RemovedFromOtherSource { .. }
+            | Self::RemovedAs { .. }
+            | Self::RemovedWithHold { .. } => Rule::Removals,
+            Self::NotWithheld { .. } | Self::WithheldTooBriefly { .. } | Self::UnblockedEarly { .. } => {
+                Rule::Returns
+            }
+            Self::PhaseNotAnnounced | Self::PhaseLate { .. } => Rule::Phases,
             Self::Changed
             | Self::Missing { .. }
             | Self::Obeyed { .. }

@@ -5,7 +5,8 @@ use usher_events::event::{
     BookingMoved, Event, HallChanged, HoldExtended, PaymentEnded, PaymentStarted, ReleasedHold,
     TAKEOVER_GRACE_S, TicketsRemoved, VisitsEnded,
 };
-use usher_events::ids::{HoldId, SeatId, ShowingId};
+use usher_events::ids::{HoldId, SeatId, ShowingId, Ticket};
+use usher_events::plan::Showing;
 use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
@@ -50,8 +51,8 @@ pub(super) struct Seats {
     holders: Vec<Vec<Holder>>,
     holds: Vec<Hold>,
     at: HashMap<HoldId, u32>,
-    /// Those whose time runs.
-    live: HashSet<u32>,
+    /// Those whose time runs, with their tickets.
+    live: HashMap<u32, Ticket>,
     max_seats: u32,
 }
 
@@ -91,6 +92,53 @@ impl Seats {
         ids.len() == seats.len() && seats.iter().all(|seat| ids.contains(&seat))
     }
 
+    pub(super) fn showing(&self, showing: &ShowingId) -> Option<&Showing> {
+        Some(&self.halls.shown(self.halls.find(showing)?)?.showing)
+    }
+
+    /// Whether no seat of a showing is free.
+    pub(super) fn is_full(&self, showing: &ShowingId) -> bool {
+        // Halls fill from the front.
+        let is_taken = |holder: &Holder| *holder != Holder::NOBODY;
+        self.halls.find(showing).is_some_and(|at| self.holders[at as usize].iter().rev().all(is_taken))
+    }
+
+    /// Tells whether the hold at a place of the list is in `showing`.
+    pub(super) fn is_hold_in(&self, showing: &ShowingId) -> impl Fn(u32) -> bool {
+        let showing = self.halls.find(showing);
+        move |at| Some(self.holds[at as usize].showing) == showing
+    }
+
+    /// The tickets with a live hold in a showing.
+    pub(super) fn holders_in(&self, showing: &ShowingId) -> impl Iterator<Item = &Ticket> {
+        let is_in = self.is_hold_in(showing);
+        self.live.iter().filter(move |(at, _)| is_in(**at)).map(|(_, ticket)| ticket)
+    }
+
+    pub(super) fn booked_in(&self, showing: &ShowingId) -> impl Iterator<Item = &SeatId> {
+        let shown = self.halls.find(showing).and_then(|at| Some((at, self.halls.shown(at)?)));
+        let seats =
+            shown.into_iter().flat_map(|(at, shown)| shown.hall.seats.iter().zip(&self.holders[at as usize]));
+        seats.filter_map(|(seat, holder)| {
+            (self.holds.get(holder.0 as usize)?.state == HoldState::Booked).then_some(seat)
+        })
+    }
+
+    pub(super) fn block(&mut self, showing: &ShowingId, seats: &[SeatId]) {
+        self.set(showing, seats, Holder::NOT_FOR_SALE);
+    }
+
+    /// A removal leaves its tickets without holds.
+    fn check_released(&self, event: &TicketsRemoved, broken: &mut Vec<Broken>) {
+        let removed: HashSet<Ticket> = event.visits.iter().map(|visit| visit.ticket).collect();
+        let mut kept: Vec<_> = self.live.iter().filter(|(_, ticket)| removed.contains(*ticket)).collect();
+        kept.sort_unstable();
+        broken.extend(
+            kept.into_iter()
+                .map(|(at, ticket)| Broken::RemovedWithHold { ticket: *ticket, hold: self.id_of(*at) }),
+        );
+    }
+
     fn new_showings(&mut self, count: usize) {
         let begin = self.halls.showings.len() - count;
         self.holders.extend(self.halls.showings[begin..].iter().map(|shown| Holder::at_first(&shown.hall)));
@@ -122,7 +170,7 @@ impl Seats {
     pub(super) fn move_booking(&mut self, at: u32, event: &BookingMoved, broken: &mut Vec<Broken>) {
         self.give_back(self.id_of(at), &event.showing, &event.left, broken);
         if event.blocked.is_some() {
-            self.set(&event.showing, &event.left, Holder::NOT_FOR_SALE);
+            self.block(&event.showing, &event.left);
         }
         if let Some((showing, seats)) = self.find(&event.showing, &event.seats) {
             self.take(at, showing, &seats, broken);
@@ -203,7 +251,7 @@ impl Seats {
     /// After a takeover no hold ends at once.
     pub(super) fn taken_over(&mut self, at: Timestamp) {
         let floor = at.plus_s(TAKEOVER_GRACE_S);
-        for live in &self.live {
+        for live in self.live.keys() {
             let hold = &mut self.holds[*live as usize];
             hold.expires_at = hold.expires_at.max(floor);
         }
@@ -221,14 +269,14 @@ impl Seats {
             // Nobody keeps seats of what does not take place.
             Event::ShowingChanged(event) if event.showing.cancelled => {
                 let showing = self.halls.find(&event.showing.showing);
-                for live in &self.live {
+                for live in self.live.keys() {
                     let hold = &mut self.holds[*live as usize];
                     if Some(hold.showing) == showing {
                         hold.expires_at = event.at;
                     }
                 }
             }
-            Event::SeatsBlocked(event) => self.set(&event.showing, &event.seats, Holder::NOT_FOR_SALE),
+            Event::SeatsBlocked(event) => self.block(&event.showing, &event.seats),
             Event::SeatsUnblocked(event) => self.set(&event.showing, &event.seats, Holder::NOBODY),
             Event::HouseSeatsReleased(event) => {
                 self.set(&event.showing.showing, &event.unblocked, Holder::NOBODY)
@@ -245,7 +293,7 @@ impl Seats {
                     max_seats: self.max_seats,
                 };
                 let at = *self.at.entry(event.hold).or_insert_with(|| self.holds.len() as u32);
-                self.live.insert(at);
+                self.live.insert(at, event.ticket);
                 match self.holds.get_mut(at as usize) {
                     // It comes again, which nothing else is told of.
                     Some(before) => *before = hold,
@@ -286,6 +334,9 @@ impl Seats {
             | Event::TicketsRemoved(TicketsRemoved { visits, .. }) => {
                 let released = visits.iter().flat_map(|visit| &visit.released);
                 released.for_each(|released| self.end(released, HoldState::Released, broken));
+                if let Event::TicketsRemoved(event) = event {
+                    self.check_released(event, broken);
+                }
             }
             Event::BookingConfirmed(event) => {
                 totals.booked += event.seats.len() as u64;

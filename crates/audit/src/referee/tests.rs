@@ -20,7 +20,8 @@ const SEED: Hash = Hash([9; 32]);
 /// The event at `offset` of a concert.
 fn see(referee: &mut Referee, offset: u64, opening: &str, event: &Event) {
     let opening = OpeningId::new(opening).unwrap();
-    referee.see(Fact { partition: 0, offset, opening: &opening, actor: "timer:test", event });
+    let actor = if matches!(event, Event::PolicyChanged(_)) { "operator:kim" } else { "timer:test" };
+    referee.see(Fact { partition: 0, offset, opening: &opening, actor, event });
 }
 
 /// After a concert in a hall with one row was announced.

@@ -1,5 +1,6 @@
 //! The verdict: what was promised, what the log shows, and what it cannot show.
 
+use usher_events::event::Event;
 use usher_events::policy::Join;
 use usher_events::time::Timestamp;
 
@@ -10,10 +11,14 @@ use crate::words::{Language, count};
 /// `ten` or `열 가지`; larger ones as figures.
 fn things(number: usize, language: Language) -> String {
     let words = match language {
-        Language::English => {
-            ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"]
-        }
-        Language::Korean => ["", "한", "두", "세", "네", "다섯", "여섯", "일곱", "여덟", "아홉", "열"],
+        Language::English => [
+            "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven",
+            "twelve", "thirteen", "fourteen",
+        ],
+        Language::Korean => [
+            "", "한", "두", "세", "네", "다섯", "여섯", "일곱", "여덟", "아홉", "열", "열한", "열두", "열세",
+            "열네",
+        ],
     };
     let word = words.get(number).map_or_else(|| number.to_string(), |word| (*word).to_owned());
     match language {
@@ -36,6 +41,26 @@ impl Page<'_> {
             unknown.push((
                 say!(self, "Did somebody have several places in line?", "한 사람이 여러 자리를 맡았는가?"),
                 say!(self, "This sale asked nobody who they are.", "이 판매는 본인 확인을 하지 않았습니다."),
+            ));
+        }
+        if claims && self.history.policies().any(|(_, policy)| policy.join != Join::Claim) {
+            unknown.push((
+                say!(self, "Did somebody have several places in line?", "한 사람이 여러 자리를 맡았는가?"),
+                say!(
+                    self,
+                    "During part of this sale, visitors could join without signing in.",
+                    "판매 기간 중 일부에는 본인 확인 없이 참여할 수 있었습니다."
+                ),
+            ));
+        }
+        if self.history.policies().any(|(_, policy)| !policy.groups.is_empty()) {
+            unknown.push((
+                say!(self, "Did only members join the presale?", "선예매에 대상자만 참여했는가?"),
+                say!(
+                    self,
+                    "The log does not record the groups in visitors’ claims.",
+                    "방문자가 속한 그룹은 기록에 남지 않습니다."
+                ),
             ));
         }
         if self.figures.back.count > 0 {
@@ -184,6 +209,26 @@ impl Page<'_> {
                 "Nobody’s time ends before they were told.",
                 "안내한 시간이 끝나기 전에 자리를 빼앗지 않는다."
             ),
+            Rule::Joins => say!(
+                self,
+                "Joins follow the rules for sign-in, addresses and rejoining.",
+                "대기열 참여는 본인 확인, 접속 출처, 재참여 규칙을 따른다."
+            ),
+            Rule::Removals => say!(
+                self,
+                "Only operators remove tickets, and they give a reason.",
+                "대기표는 운영자만 사유를 밝히고 제거한다."
+            ),
+            Rule::Returns => say!(
+                self,
+                "Returned seats are withheld if the policy requires it.",
+                "반환된 좌석은 정책에 따라 판매를 보류한다."
+            ),
+            Rule::Phases => say!(
+                self,
+                "Sale phases start on time and as announced.",
+                "판매 단계는 공지한 시각에 공지한 대로 시작한다."
+            ),
             Rule::Unchanged => say!(self, "Nothing is changed afterwards.", "나중에 고치지 않는다."),
         }
     }
@@ -246,6 +291,28 @@ impl Page<'_> {
                 "Every hold, call and visit that ran out had its whole time.",
                 "시간이 끝난 선점, 호출, 방문은 모두 정해진 시간을 다 썼습니다."
             ),
+            Rule::Joins => {
+                let joined = count(totals.joined);
+                say!(self, "Joins checked: {joined}.", "참여 {joined}건을 확인했습니다.")
+            }
+            Rule::Removals => {
+                let tickets = count(self.figures.removals.iter().map(|it| it.tickets).sum::<usize>());
+                say!(self, "Tickets removed: {tickets}.", "제거된 대기표는 {tickets}장입니다.")
+            }
+            Rule::Returns => {
+                let withheld = self.history.acts.iter().filter_map(|act| {
+                    let Event::SeatsBlocked(event) = &*act.event else { return None };
+                    event.until.map(|_| event.seats.len())
+                });
+                let seats = count(withheld.sum::<usize>());
+                say!(self, "Seats withheld: {seats}.", "판매를 보류한 좌석은 {seats}석입니다.")
+            }
+            Rule::Phases => {
+                let changes =
+                    self.history.acts.iter().filter(|act| matches!(*act.event, Event::PolicyChanged(_)));
+                let phases = count(changes.filter(|act| !act.is_by_hand()).count());
+                say!(self, "Scheduled phases started: {phases}.", "예약된 단계 전환은 {phases}번이었습니다.")
+            }
             Rule::Unchanged => say!(
                 self,
                 "{records} records, each chained to the one before.",
@@ -257,9 +324,11 @@ impl Page<'_> {
     pub(super) fn checks(&self) -> String {
         let anchor = |rule: Rule| match rule {
             Rule::Draw | Rule::Numbers => "draw",
-            Rule::Order | Rule::Entry => "order",
-            Rule::Capacity => "evening",
-            Rule::Seats | Rule::Shares | Rule::Deadlines => "seats",
+            Rule::Order | Rule::Entry | Rule::Joins => "order",
+            Rule::Removals if self.figures.removals.is_empty() => "hand",
+            Rule::Removals => "removals",
+            Rule::Capacity | Rule::Phases => "evening",
+            Rule::Seats | Rule::Shares | Rule::Deadlines | Rule::Returns => "seats",
             Rule::Payments => "money",
             Rule::Unchanged => "proof",
         };

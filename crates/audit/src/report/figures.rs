@@ -5,7 +5,8 @@ use usher_events::ids::ActedBy;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::Report;
-use crate::history::{How, Sums, add, sums};
+use super::removals::{Removal, SourceRuling, removals, source_rules};
+use crate::history::{How, Stock, Sums, add, sums};
 use crate::referee::{Rule, Totals};
 
 /// So many examples are told of each rule that broke.
@@ -62,7 +63,7 @@ pub struct Figures {
     pub called: usize,
     pub entered: usize,
     pub buyers: usize,
-    /// Who came in after the last seat was sold.
+    /// Who came in while all seats were sold.
     pub in_vain: usize,
     pub seats: i64,
     pub sold: i64,
@@ -79,6 +80,10 @@ pub struct Figures {
     /// Refunds that were paid.
     pub refunded: Payments,
     pub outages: Vec<Outage>,
+    pub removals: Vec<Removal>,
+    pub source_rules: Vec<SourceRuling>,
+    /// Joins under a limit per source that had neither a claim nor a source, and so escaped the limit.
+    pub joins_without_source: u64,
 }
 
 impl Figures {
@@ -93,7 +98,7 @@ impl Figures {
                 of.take(EXAMPLES).map(ToString::to_string).collect()
             },
         };
-        let sold_out_at = history.sold_out_at();
+        let (sold_out_at, stock) = (history.sold_out_at(), history.stock(None));
         let (mut called, mut entered) =
             (vec![false; history.visitors.len()], vec![false; history.visitors.len()]);
         let mut in_vain = 0;
@@ -102,14 +107,15 @@ impl Figures {
                 How::Admitted => called[step.visitor as usize] = true,
                 How::Entered => {
                     entered[step.visitor as usize] = true;
-                    in_vain += usize::from(sold_out_at.is_some_and(|at| step.when > at));
+                    let before = &stock[..stock.partition_point(|stock| stock.when < step.when)];
+                    in_vain += usize::from(before.last().is_some_and(Stock::is_sold_out));
                 }
                 _ => {}
             }
         }
         let buyers = history.buyers();
         let count = |these: &[bool]| these.iter().filter(|is| **is).count();
-        let stock = history.stock(None).last().copied().unwrap_or_default();
+        let stock = stock.last().copied().unwrap_or_default();
         let [payments, kept, house, back, refunded] = payments(report);
         let (last, chain) = history.last;
         Self {
@@ -136,6 +142,9 @@ impl Figures {
             back,
             refunded,
             outages: history.outages.iter().map(|(from, to)| Outage { from: *from, to: *to }).collect(),
+            removals: removals(history),
+            source_rules: source_rules(history),
+            joins_without_source: history.joins_without_source,
         }
     }
 }

@@ -1,9 +1,9 @@
 //! What staff did by hand.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
-use usher_events::event::Event;
+use usher_events::event::{BookingCancelled, Event};
 use usher_events::ids::ActedBy;
 use usher_events::policy::Policy;
 use usher_events::{queue_events, sale_events, writer_events};
@@ -64,10 +64,12 @@ impl Page<'_> {
             }
             Event::PolicyChanged(event) => {
                 let (was, is) = (fields(&before(&event.policy)), fields(&event.policy));
-                let none = Value::Null;
-                let changed = is.iter().filter(|(name, value)| was.get(*name).unwrap_or(&none) != *value);
-                let one = |(name, value): (&String, &Value)| {
-                    let earlier = was.get(name).unwrap_or(&none);
+                // A rule that is switched off is not written.
+                let names: BTreeSet<&String> = was.keys().chain(is.keys()).collect();
+                let shown = |value: Option<&Value>| text(&value.unwrap_or(&Value::Null).to_string());
+                let changed = names.into_iter().filter(|name| shown(was.get(*name)) != shown(is.get(*name)));
+                let one = |name: &String| {
+                    let (earlier, value) = (shown(was.get(name)), shown(is.get(name)));
                     say!(
                         self,
                         "<code>{name}</code> from {earlier} to {value}",
@@ -126,7 +128,7 @@ impl Page<'_> {
                 )
             }
             Event::SeatsBlocked(event) => {
-                let (seats, reason) = (count(event.seats.len() as u64), text(&event.reason));
+                let (seats, reason) = (count(event.seats.len() + event.kept.len()), text(&event.reason));
                 (
                     say!(
                         self,
@@ -182,6 +184,31 @@ impl Page<'_> {
                     say!(self, "Kept {seats} seats for the house.", "{seats}석을 초대석으로 잡았습니다."),
                     say!(self, "{seats} kept", "초대 {seats}석"),
                 )
+            }
+            Event::BookingCancelled(BookingCancelled { freed, blocked: Some(reason), .. }) => {
+                let (seats, reason) = (count(freed.len()), text(reason));
+                (
+                    say!(
+                        self,
+                        "Cancelled {seats} booked seats and kept them off sale: “{reason}”.",
+                        "예매된 {seats}석을 취소하고 판매에서 제외했습니다: “{reason}”."
+                    ),
+                    say!(self, "{seats} cancelled", "{seats}석 취소"),
+                )
+            }
+            Event::TicketsRemoved(event) => {
+                let (tickets, number) = (self.tickets(event.visits.len()), count(event.visits.len()));
+                (
+                    say!(
+                        self,
+                        "<a href=\"#removals\">Removed {tickets}</a> from the queue.",
+                        "대기열에서 <a href=\"#removals\">{tickets}을 제거</a>했습니다."
+                    ),
+                    say!(self, "{number} removed", "{number}장 제거"),
+                )
+            }
+            Event::SourceRuled(event) => {
+                (self.source_rule(event.source, event.rule), say!(self, "source rule", "출처 규칙"))
             }
             Event::BookingCancelled(event) => {
                 let seats = count(event.freed.len() as u64);

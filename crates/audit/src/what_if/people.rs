@@ -84,7 +84,9 @@ impl People {
                 }
                 is_shown
             });
-            if visit.is_some() {
+            // A long time to enter, or a visit that was cut short, is not typical of others.
+            let is_typical = !steps.iter().any(|step| matches!(step.how, How::Waitlisted | How::Removed));
+            if visit.is_some() && is_typical {
                 people.shown.push(visitor);
             }
             people.visits.push(visit);
@@ -100,7 +102,9 @@ impl People {
         for step in steps.iter().take_while(|step| step.how != How::Admitted) {
             // The lobby is let in only once it has numbers.
             let is_there = match step.how {
-                How::Joined | How::Moved | How::CameBack | How::Drawn => step.became == TicketState::Waiting,
+                How::Joined | How::Moved | How::CameBack | How::Drawn | How::Waitlisted => {
+                    step.became == TicketState::Waiting
+                }
                 _ => false,
             };
             self.presence.push(Presence { visitor, at: step.when.at, is_there });

@@ -61,6 +61,9 @@ impl Explainer<'_> {
                 let says = format!("The seats were free again: nobody had paid for them until {until}.");
                 told.push(self.told(when, hold.ended_by, says));
             }
+            Some((when, End::Released)) if hold.ended_by == "TicketsRemoved" => {
+                told.push(self.told(when, hold.ended_by, "The removal released the held seats.".to_owned()));
+            }
             Some((when, End::Released)) => {
                 told.push(self.told(
                     when,

@@ -1,7 +1,7 @@
 //! One visitor's evening.
 
 use usher_events::event::{Event, TicketState};
-use usher_events::ids::Ticket;
+use usher_events::ids::{ActedBy, Ticket};
 use usher_events::time::Timestamp;
 
 use super::{Explainer, Statement, Story, Unknown};
@@ -93,13 +93,31 @@ impl Explainer<'_> {
             ),
             How::Entered => ("VisitorEntered", format!("Came in to choose seats, until {until}.")),
             How::Left => ("VisitorLeft", "Gave the place up.".to_owned()),
-            How::Waitlisted => ("VisitorWaitlisted", "Joined the waitlist.".to_owned()),
-            How::Removed => ("TicketsRemoved", "Was removed by an operator.".to_owned()),
+            How::Waitlisted => (
+                "VisitorWaitlisted",
+                "Joined the waitlist, and kept the place without keeping the page open.".to_owned(),
+            ),
+            How::Removed => ("TicketsRemoved", self.removal(step.when)),
             How::WentOut => ("VisitsEnded", "Left the seat window.".to_owned()),
             How::TimeUp => ("VisitsEnded", "The time to choose was over.".to_owned()),
             How::Booked => ("BookingConfirmed", "Was done.".to_owned()),
         };
         self.told(step.when, event, says)
+    }
+
+    fn removal(&self, when: Moment) -> String {
+        let says = self.history.acts.iter().filter(|act| act.when == when).find_map(|act| {
+            let Event::TicketsRemoved(event) = &*act.event else { return None };
+            let (name, reason) = (ActedBy::read(&act.actor).name, &event.reason);
+            let how = event.source.map_or_else(String::new, |source| {
+                format!(
+                    " This removed {} from source {source}.",
+                    some(event.visits.len(), "ticket", "tickets")
+                )
+            });
+            Some(format!("Was removed from the queue by operator `{name}`: “{reason}”.{how}"))
+        });
+        says.unwrap_or_default()
     }
 
     fn drawn(&self) -> usize {

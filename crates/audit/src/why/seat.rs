@@ -1,5 +1,6 @@
 //! Who had a seat, and at a certain time.
 
+use usher_events::event::Event;
 use usher_events::time::Timestamp;
 
 use super::{Explainer, Statement, Story, Unknown};
@@ -22,6 +23,7 @@ impl Explainer<'_> {
             told.extend(self.held(holder, &called));
         }
         told.extend(self.asked_in_vain(showing, seat));
+        told.extend(self.off_sale(showing, seat));
         told.sort_by_key(|told| told.when);
         let title = match holders.len() {
             0 => format!("Nobody ever had seat {called}."),
@@ -84,6 +86,9 @@ impl Explainer<'_> {
                 Lost::RanOut => (hold.ended_by, "did not pay in time; the seat was free again"),
                 Lost::Swapped => ("HoldSwapped", "took other seats instead; this one was free again"),
                 Lost::Cancelled => ("BookingCancelled", "had the booking cancelled; the seat was free again"),
+                Lost::GaveBack if hold.ended_by == "TicketsRemoved" => {
+                    (hold.ended_by, "was removed from the queue, which released the seat")
+                }
                 Lost::Moved => ("BookingMoved", "was moved to another seat by staff"),
                 Lost::GaveBack | Lost::NotYet => {
                     (hold.ended_by, "gave it back, or left; the seat was free again")
@@ -93,6 +98,30 @@ impl Explainer<'_> {
             told.push(self.told(until, event, format!("{who} {says}. That was after {after}.")));
         }
         told
+    }
+
+    /// When it was blocked, withheld or put on sale. The end of a delay is secret until it has passed.
+    fn off_sale(&self, showing: u32, seat: u32) -> Vec<Statement> {
+        let Some(shown) = self.history.halls.shown(showing) else { return Vec::new() };
+        let id = &shown.hall.seats[seat as usize];
+        let told = self.history.acts.iter().filter_map(|act| {
+            let blocked = |reason| format!("Staff took the seat off sale: “{reason}”.");
+            let (of, has, says) = if let Event::SeatsBlocked(event) = &*act.event {
+                let says = match event.until {
+                    Some(_) => "The returned seat was withheld for a random time.".to_owned(),
+                    None => blocked(&event.reason),
+                };
+                (&event.showing, event.seats.contains(id) || event.kept.contains(id), says)
+            } else if let Event::BookingCancelled(event) = &*act.event {
+                (&event.showing, event.freed.contains(id), blocked(event.blocked.as_ref()?))
+            } else if let Event::SeatsUnblocked(event) = &*act.event {
+                (&event.showing, event.seats.contains(id), "The seat went on sale.".to_owned())
+            } else {
+                return None;
+            };
+            (has && *of == shown.showing.showing).then(|| self.told(act.when, act.event.kind(), says))
+        });
+        told.collect()
     }
 
     /// Refusals are no events of their own: they are counted about once a minute.

@@ -166,7 +166,7 @@ impl House {
                 }
                 None => panic!("nothing is due"),
             };
-            let due = self.opening.due_at(&command, self.now).unwrap();
+            let due = self.opening.due_at(&command, self.now).unwrap_or(self.now);
             self.decide(Request::of_timer(&opening(), command, due, self.now)).unwrap();
         }
         self.now = until;

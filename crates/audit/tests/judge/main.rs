@@ -3,8 +3,10 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+mod duplicates;
 mod faults;
 mod house;
+mod protected;
 mod report;
 mod small;
 mod staff;

@@ -265,7 +265,8 @@ fn all_that_a_person_booked_counts_together_whatever_the_ticket() {
         ]);
         broken([at_most(2)].into_iter().chain(joined).chain(history))
     };
-    assert_eq!(two_each([1, 1]), [(10, more(BEN, 3))]);
+    let again = Broken::JoinedAgain { ticket: BEN, earlier: ANN, state: Some(TicketState::Waiting) };
+    assert_eq!(two_each([1, 1]), [(3, again), (10, more(BEN, 3))]);
     assert_eq!(two_each([1, 2]), []);
 }
 
