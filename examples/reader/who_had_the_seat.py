@@ -169,20 +169,21 @@ def changes(event: dict[str, Any]) -> Iterator[tuple[str, list[str], str]]:
             yield from free(event["holds"])
         case "VisitorLeft":
             yield from free(event.get("released", []))
-        case "VisitsEnded":
+        case "VisitsEnded" | "TicketsRemoved":
             for visit in event["visits"]:
                 yield from free(visit.get("released", []))
         case "BookingConfirmed":
             yield event["showing"], event["seats"], f"booked by {event['ticket']}"
         case "BookingCancelled":
-            yield event["showing"], event["freed"], "free"
+            yield event["showing"], event["freed"], "not sold" if "blocked" in event else "free"
         case "BookingMoved":
             yield event["showing"], event["left"], "not sold" if "blocked" in event else "free"
             yield event["showing"], event["taken"], f"booked by {event['ticket']}"
         case "HouseSeatsReleased":
             yield event["showing"]["showing"], event["unblocked"], "free"
         case "SeatsBlocked":
-            yield event["showing"], event["seats"], "not sold"
+            yield event["showing"], event["seats"], "withheld" if "until" in event else "not sold"
+            yield event["showing"], event.get("kept", []), "not sold"
         case "SeatsUnblocked":
             yield event["showing"], event["seats"], "free"
 
