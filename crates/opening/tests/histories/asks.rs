@@ -4,17 +4,18 @@
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use usher_events::draw::commitment;
-use usher_events::event::{Beacon, BeaconValue};
+use usher_events::event::{Beacon, BeaconValue, SourceRule};
 use usher_events::ids::{
     Actor, AdmissionId, BookingId, ExtensionId, Hash, HoldId, PaymentReference, PlanName, SeatId, ShowingId,
-    Ticket,
+    Source, Ticket,
 };
 use usher_events::plan::{Plan, Showing};
-use usher_events::policy::{Payment, Policy};
 use usher_events::time::Timestamp;
 use usher_opening::quicknet;
-use usher_opening::{Best, Command, Drawn, Relax, Schedule, ShowingPatch};
+use usher_opening::{Best, Command, Drawn, Joiner, Pseudonyms, Relax, Schedule, ShowingPatch};
 use uuid::Uuid;
+
+use crate::policies::{patch, policy};
 
 /// When the first history begins.
 pub(crate) const BEGIN: Timestamp = Timestamp(1_800_000_000_000);
@@ -62,6 +63,7 @@ fn step() -> impl Strategy<Value = Step> {
         30 => visit(),
         40 => (ticket(), any::<u8>()).prop_map(|(ticket, pick)| Step::Next { ticket, pick }),
         8 => operate(),
+        3 => moderation().prop_map(|command| ask(Actor::Operator("desk".into()), command)),
         4 => hostile(),
         4 => any::<prop::sample::Index>().prop_map(Step::Again),
         2 => (any::<prop::sample::Index>(), actor(), command())
@@ -81,7 +83,9 @@ fn visit() -> impl Strategy<Value = Step> {
         (ticket(), Just(command)).prop_map(|(ticket, command)| ask(Actor::Visitor(ticket), command(ticket)))
     };
     prop_oneof![
-        6 => visitor(|ticket| Command::Join { ticket }),
+        2 => visitor(|ticket| Command::Join { ticket }),
+        4 => (ticket(), any::<u8>()).prop_map(|(ticket, pick)| ask(Actor::Visitor(ticket), join(ticket, pick))),
+        2 => visitor(|ticket| Command::JoinWaitlist { ticket }),
         10 => visitor(|ticket| Command::Enter { ticket }),
         1 => visitor(|ticket| Command::Leave { ticket }),
         1 => visitor(|ticket| Command::LeaveWindow { ticket }),
@@ -93,6 +97,30 @@ fn visit() -> impl Strategy<Value = Step> {
         10 => confirm().prop_map(|command| ask(Actor::Merchant("shop".into()), command)),
         2 => confirm().prop_map(|command| ask(Actor::Operator("desk".into()), command)),
         2 => cancel().prop_map(|command| ask(Actor::Merchant("shop".into()), command)),
+    ]
+}
+
+/// A join from one of two sources or none, and half of the time as one of four people.
+pub(crate) fn join(ticket: Ticket, pick: u8) -> Command {
+    let subject = pick.is_multiple_of(2).then_some(Hash([100 + pick / 2 % 4; 32]));
+    let groups = subject.map(|_| vec![if pick < 200 { "fans" } else { "press" }.to_owned()]);
+    let source = (!pick.is_multiple_of(7)).then_some(Source([pick % 3 % 2; 8]));
+    Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms: Some(Pseudonyms { subject, source }) } }
+}
+
+/// What operators do against scripts and resellers.
+fn moderation() -> impl Strategy<Value = Command> {
+    let source = || (0..3_u8).prop_map(|source| Source([source; 8]));
+    let reason = || prop_oneof![9 => Just("a script"), 1 => Just(" ")].prop_map(str::to_owned);
+    let rule = prop_oneof![Just(SourceRule::Limited), Just(SourceRule::Exempt), Just(SourceRule::Blocked)];
+    prop_oneof![
+        2 => (held_by(), reason()).prop_map(|(ticket, reason)| Command::Remove { ticket, reason }),
+        2 => (source(), any::<bool>(), reason())
+            .prop_map(|(source, signed_in, reason)| Command::RemoveSource { source, signed_in, reason }),
+        3 => (source(), rule).prop_map(|(source, rule)| Command::RuleSource { source, rule }),
+        1 => Just(Command::AskSources),
+        1 => (id(), prop::option::of(seat()), reason())
+            .prop_map(|(booking, seat, reason)| Command::CancelAndBlock { booking: BookingId(booking), seat, reason }),
     ]
 }
 
@@ -178,6 +206,7 @@ fn command() -> impl Strategy<Value = Command> {
         confirm(),
         cancel(),
         operation(),
+        moderation(),
         schedule().prop_map(|schedule| Command::Schedule(Box::new(schedule))),
         (0..9_u32).prop_map(|count| Command::CloseLobby { cohort_root: Hash([1; 32]), count: count + 1_000 }),
         Just(Command::HoldDraw(Drawn {
@@ -186,6 +215,8 @@ fn command() -> impl Strategy<Value = Command> {
             numbering: Default::default(),
         })),
         round(0..3).prop_map(|beacon| Command::BringBeacon { beacon, drawn: None }),
+        any::<u32>().prop_map(|random| Command::WithholdSeats { random }),
+        Just(Command::StartPhase),
         Just(Command::Open),
         Just(Command::AdmitNext),
         Just(Command::ExpireAdmissions),
@@ -369,65 +400,6 @@ fn special() -> impl Strategy<Value = Value> {
         let later = format!("A{later}");
         json!({"kinds": kinds, "opens_at": {later: at(opens_at).to_rfc3339()}})
     })
-}
-
-fn patch() -> impl Strategy<Value = Value> {
-    let field = prop_oneof![
-        8 => (0..6_u32).prop_map(|most| json!({"capacity": most})),
-        2 => prop::option::of(0..700_u32).prop_map(|rate| json!({"admissions_per_minute": rate})),
-        1 => (0..40_u32).prop_map(|time| json!({"hold_for_s": time})),
-        1 => (0..60_u32).prop_map(|time| json!({"stay_for_s": time, "enter_within_s": time})),
-        1 => (0..120_u32).prop_map(|time| json!({"late_payment_grace_s": time})),
-        1 => (0..6_u32).prop_map(|most| json!({"max_seats": most, "misses": most, "max_extensions": most})),
-        1 => (0..12_u32).prop_map(|most| json!({"max_tickets": most})),
-        2 => place_rules().prop_map(|(single, until_s, companion)| json!({
-            "no_single_seat": single, "wheelchair_until_s": until_s, "companion_with_wheelchair": companion
-        })),
-        1 => Just(json!({"payment": "none"})),
-        1 => Just(json!({"payment": "merchant", "capacity": null})),
-        1 => Just(json!({"capacity": -1})),
-        1 => Just(json!({"capacity": "many"})),
-        1 => Just(json!({"seats": 4})),
-        1 => Just(json!(null)),
-    ];
-    field.boxed()
-}
-
-/// Wheelchair places are kept until some time in a history, or for all of it.
-fn place_rules() -> impl Strategy<Value = (bool, Option<u32>, bool)> {
-    (any::<bool>(), prop::option::of(8_000..9_000_u32), any::<bool>())
-}
-
-fn policy() -> impl Strategy<Value = Policy> {
-    let rate = prop::option::weighted(0.2, 1..700_u32);
-    let times = (5..40_u32, 10..60_u32, 5..60_u32);
-    let sold = prop_oneof![4 => Just(0), 1 => -9_000..-7_000_i32];
-    let afterwards = (any::<bool>(), any::<bool>(), prop::option::of(8_000..9_000_u32));
-    (1..5_u32, rate, times, 0..3_u32, any::<bool>(), place_rules(), (sold, afterwards)).prop_map(
-        |(capacity, admissions_per_minute, times, misses, paid, place_rules, (sold_until_s, afterwards))| {
-            let (only_while_seats_last, books_again, cancel_until_s) = afterwards;
-            let (enter_within_s, stay_for_s, hold_for_s) = times;
-            let (no_single_seat, wheelchair_until_s, companion_with_wheelchair) = place_rules;
-            Policy {
-                capacity,
-                admissions_per_minute,
-                enter_within_s,
-                stay_for_s,
-                hold_for_s,
-                misses,
-                payment: if paid { Payment::Merchant } else { Payment::None },
-                late_payment_grace_s: 60,
-                no_single_seat,
-                wheelchair_until_s,
-                companion_with_wheelchair,
-                sold_until_s,
-                only_while_seats_last,
-                books_again,
-                cancel_until_s,
-                ..Policy::default()
-            }
-        },
-    )
 }
 
 fn schedule() -> impl Strategy<Value = Schedule> {

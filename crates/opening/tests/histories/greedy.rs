@@ -6,14 +6,15 @@ use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 use serde_json::json;
 use usher_events::draw::commitment;
+use usher_events::event::SourceRule;
 use usher_events::ids::{
     Actor, BookingId, ExtensionId, Hash, HoldId, PaymentId, PaymentReference, PlanName, SeatId, ShowingId,
-    Ticket,
+    Source, Ticket,
 };
 use usher_events::plan::Showing;
-use usher_events::policy::{Join, Policy};
+use usher_events::policy::{Join, Phase, Policy};
 use usher_events::states::HoldState;
-use usher_opening::{Best, Command, Opening, Relax, Resource, Schedule};
+use usher_opening::{Best, Command, Joiner, Opening, Pseudonyms, Relax, Resource, Schedule, ShowingPatch};
 use uuid::Uuid;
 
 use crate::asks::{SEED, Step, at};
@@ -21,11 +22,30 @@ use crate::life::Life;
 
 /// What one evening's people do, all together.
 const ACTS: usize = 400;
-/// How many people there are.
-const PEOPLE: u8 = 2;
-/// The seats of each showing: more than anyone may have.
-const SEATS: usize = 30;
+/// The last of them come after the close of a protected sale.
+const ACTS_AFTER_CLOSE: usize = 60;
 const SHOWINGS: [&str; 2] = ["evening", "matinee"];
+
+/// The kind of sale.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Sale {
+    /// Two people, and more seats than they may have.
+    Plain,
+    /// A presale and a general sale that sell out, with source limits, withheld returns, a waitlist, and staff
+    /// who step in.
+    Protected,
+}
+
+impl Sale {
+    fn people(self) -> u8 {
+        if self == Self::Plain { 2 } else { 5 }
+    }
+
+    /// The seats of each showing.
+    fn seats(self) -> usize {
+        if self == Self::Plain { 30 } else { 5 }
+    }
+}
 
 /// What somebody may do, or wait for.
 #[derive(Debug, Clone, Copy)]
@@ -42,11 +62,16 @@ enum Act {
     Pay,
     Cancel,
     Wait,
+    Waitlist,
+    GoAway,
+    /// Staff do something about them.
+    Staff,
 }
 
 /// One person, with all that they have.
 struct Person {
     name: u8,
+    sale: Sale,
     claims: bool,
     /// As long as it takes until a hold has run out.
     hold_for_ms: i64,
@@ -59,17 +84,23 @@ struct Person {
 }
 
 /// Plays one evening; says which rule was broken.
-pub(crate) fn play(seed: u64) -> Result<Life, String> {
+pub(crate) fn play(sale: Sale, seed: u64) -> Result<Life, String> {
     let mut random = StdRng::seed_from_u64(seed);
     let mut life = Life::new();
     let claims = random.random_bool(0.5);
-    let schedule = schedule(claims, &mut random);
+    let mut schedule = schedule(sale, claims, &mut random);
+    if sale == Sale::Protected {
+        protect(&mut schedule.policy, &mut random);
+    }
     let hold_for_ms = i64::from(schedule.policy.hold_for_s) * 1_000;
     life.step(&by_operator(Command::Schedule(Box::new(schedule))))?;
     let mut people: Vec<Person> =
-        (1..=PEOPLE).map(|name| Person::new(name, claims, hold_for_ms, &mut random)).collect();
-    for _ in 0..ACTS {
+        (1..=sale.people()).map(|name| Person::new(name, sale, claims, hold_for_ms, &mut random)).collect();
+    for act in 0..ACTS {
         let person = random.random_range(0..people.len());
+        if sale == Sale::Protected && act == ACTS - ACTS_AFTER_CLOSE {
+            life.step(&by_operator(Command::Close))?;
+        }
         let step = people[person].next(&mut random);
         life.step(&step)?;
         people[person].note(&life.opening);
@@ -81,8 +112,24 @@ fn by_operator(command: Command) -> Step {
     Step::Ask { actor: Actor::Operator("desk".into()), key: 0, command }
 }
 
-fn schedule(claims: bool, random: &mut StdRng) -> Schedule {
-    let seats: Vec<_> = (0..SEATS).map(|i| json!({"seat_guid": format!("A{i}")})).collect();
+fn protect(policy: &mut Policy, random: &mut StdRng) {
+    let starts_at = at(random.random_range(1..1_000));
+    *policy = Policy {
+        max_seats: 3,
+        max_per_source: Some(2),
+        max_per_source_after_draw: random.random_bool(0.5).then_some(4),
+        only_while_seats_last: true,
+        return_within_s: Some(120),
+        waitlist_enter_within_s: Some(900),
+        rejoin: random.random_bool(0.7),
+        groups: if policy.join == Join::Claim { vec!["fans".to_owned()] } else { Vec::new() },
+        phases: vec![Phase { starts_at, join: Join::Anyone, groups: Vec::new(), max_seats: Some(4) }],
+        ..policy.clone()
+    };
+}
+
+fn schedule(sale: Sale, claims: bool, random: &mut StdRng) -> Schedule {
+    let seats: Vec<_> = (0..sale.seats()).map(|i| json!({"seat_guid": format!("A{i}")})).collect();
     let plan = json!({"seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}, "details": {}});
     let hall = PlanName::new("hall").unwrap();
     let showing = |name| Showing {
@@ -125,7 +172,7 @@ fn uuid(random: &mut StdRng) -> Uuid {
 }
 
 impl Person {
-    fn new(name: u8, claims: bool, hold_for_ms: i64, random: &mut StdRng) -> Self {
+    fn new(name: u8, sale: Sale, claims: bool, hold_for_ms: i64, random: &mut StdRng) -> Self {
         use Act::*;
         let acts =
             [Join, Enter, LeaveWindow, Leave, Hold, Swap, StartPayment, Extend, Release, Pay, Cancel, Wait];
@@ -135,7 +182,11 @@ impl Person {
             (act, [0, 1, 4, 16][random.random_range(least..4)])
         });
         let (devices, holds, bookings) = (Vec::new(), Vec::new(), Vec::new());
-        Self { name, claims, hold_for_ms, tastes: tastes.into(), devices, holds, bookings }
+        let mut tastes = tastes.to_vec();
+        if sale == Sale::Protected {
+            tastes.extend([(Join, 4), (Enter, 8), (Hold, 8), (Waitlist, 4), (GoAway, 1), (Staff, 3)]);
+        }
+        Self { name, sale, claims, hold_for_ms, tastes, devices, holds, bookings }
     }
 
     /// They keep in mind what may still become a booking.
@@ -154,6 +205,17 @@ impl Person {
             Act::Join => return self.join(random),
             Act::Pay | Act::Cancel => return self.pay(act, random),
             Act::Wait => return Step::Pass(*[2_000, self.hold_for_ms].choose(random).unwrap()),
+            Act::Staff => return self.staff(ticket, random),
+            Act::GoAway => {
+                let indexes = vec![random.random_range(0..20), random.random_range(0..20)];
+                let is_back = random.random_bool(0.5);
+                return Step::Notice(if is_back {
+                    Command::Return { indexes }
+                } else {
+                    Command::GoAway { indexes }
+                });
+            }
+            Act::Waitlist => Command::JoinWaitlist { ticket },
             Act::Enter => Command::Enter { ticket },
             Act::LeaveWindow => Command::LeaveWindow { ticket },
             Act::Leave => Command::Leave { ticket },
@@ -176,11 +238,44 @@ impl Person {
         ticket[0] = device;
         let ticket = Ticket(ticket);
         self.devices.push(ticket);
-        let command = match self.claims {
-            true => Command::JoinAs { ticket, subject: Hash([self.name; 32]) },
-            false => Command::Join { ticket },
+        let subject = Hash([100 + self.name; 32]);
+        let command = match self.sale {
+            Sale::Plain if self.claims => Command::JoinAs { ticket, subject },
+            Sale::Plain => Command::Join { ticket },
+            Sale::Protected => {
+                let subject = random.random_bool(0.7).then_some(subject);
+                let groups = subject.map(|_| vec![if self.name > 1 { "fans" } else { "press" }.to_owned()]);
+                let pseudonyms = Some(Pseudonyms { subject, source: Some(self.source()) });
+                Command::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } }
+            }
         };
         self.ask(ticket, command, random)
+    }
+
+    /// People share two addresses.
+    fn source(&self) -> Source {
+        Source([self.name % 2; 8])
+    }
+
+    fn staff(&mut self, ticket: Ticket, random: &mut StdRng) -> Step {
+        let (source, reason) = (self.source(), "a script".to_owned());
+        let showing = ShowingId::new(SHOWINGS.choose(random).unwrap()).unwrap();
+        let rule = *[SourceRule::Limited, SourceRule::Exempt, SourceRule::Blocked].choose(random).unwrap();
+        let command = match (random.random_range(0..14), self.bookings.choose(random).copied()) {
+            (0, _) => Command::Remove { ticket, reason },
+            (1, _) => Command::RemoveSource { source, signed_in: random.random_bool(0.2), reason },
+            (2 | 3, _) => Command::RuleSource { source, rule },
+            (4 | 5, Some(booking)) => Command::CancelAndBlock { booking, seat: None, reason },
+            (6 | 7, _) => Command::BlockSeats { showing, seats: self.seats(1, random), reason },
+            (8, _) => Command::UnblockSeats { showing, seats: self.seats(2, random) },
+            (9 | 10, _) => self.hold(Ticket::HOUSE, random),
+            _ => {
+                let patch =
+                    ShowingPatch { cancelled: Some(random.random_bool(0.3)), ..ShowingPatch::default() };
+                Command::ChangeShowing { showing, patch }
+            }
+        };
+        Step::Ask { actor: Actor::Operator("desk".into()), key: random.random(), command }
     }
 
     fn hold(&mut self, ticket: Ticket, random: &mut StdRng) -> Command {
@@ -196,7 +291,7 @@ impl Person {
             hold,
             ticket,
             showing,
-            seats: seats(count, random),
+            seats: self.seats(count, random),
             wheelchair: false,
             ticket_types: Default::default(),
         }
@@ -207,7 +302,7 @@ impl Person {
         let (hold, ticket) = *self.holds.choose(random)?;
         Some(match act {
             Act::Swap => {
-                let seats = seats(random.random_range(1..=4), random);
+                let seats = self.seats(random.random_range(1..=4), random);
                 Command::Swap { hold, ticket, seats, wheelchair: false, ticket_types: Default::default() }
             }
             Act::StartPayment => {
@@ -232,9 +327,9 @@ impl Person {
         };
         Step::Ask { actor: Actor::Merchant("shop".into()), key: 0, command }
     }
-}
 
-fn seats(count: u32, random: &mut StdRng) -> Vec<SeatId> {
-    let first = random.random_range(0..SEATS - count as usize);
-    (first..first + count as usize).map(|i| SeatId::new(&format!("A{i}")).unwrap()).collect()
+    fn seats(&self, count: u32, random: &mut StdRng) -> Vec<SeatId> {
+        let first = random.random_range(0..self.sale.seats() - count as usize);
+        (first..first + count as usize).map(|i| SeatId::new(&format!("A{i}")).unwrap()).collect()
+    }
 }

@@ -12,7 +12,7 @@ use usher_events::time::Timestamp;
 use usher_opening::{Command, Decision, Due, Fact, Opening, Refusal, Request, Resource, schedule_id};
 use uuid::Uuid;
 
-use crate::asks::{BEGIN, SEED, Step, holder};
+use crate::asks::{BEGIN, SEED, Step, holder, join};
 use crate::rules::Rules;
 
 /// The most timers that may be due at once.
@@ -45,7 +45,7 @@ pub(crate) struct StepOutcome {
     resource: Option<Resource>,
 }
 
-fn opening_id() -> OpeningId {
+pub(crate) fn opening_id() -> OpeningId {
     OpeningId::new("tonight").unwrap()
 }
 
@@ -129,7 +129,8 @@ impl Life {
         let state = self.opening.queue().ticket(&ticket).map(|(state, _)| state);
         let id = |kind| self.fresh(kind);
         let command = match state {
-            None => Command::Join { ticket },
+            None => join(ticket, pick),
+            Some(TicketState::Waiting) if pick.is_multiple_of(2) => Command::JoinWaitlist { ticket },
             Some(TicketState::Inside) if pick % 5 < 2 => {
                 let showing = ShowingId::new("evening").ok()?;
                 let first = usize::from(pick % 5);
@@ -196,6 +197,13 @@ impl Life {
                     let block = (pick > 200).then(|| "broken".to_owned());
                     return Some((holder(Ticket::HOUSE), Command::Move { booking: booking?, seats, block }));
                 }
+                if pick > 220 {
+                    let (booking, reason) = (booking?, "resold".to_owned());
+                    return Some((
+                        holder(Ticket::HOUSE),
+                        Command::CancelAndBlock { booking, seat: None, reason },
+                    ));
+                }
                 let shop = Actor::Merchant("shop".into());
                 let actor = if pick.is_multiple_of(2) { shop } else { Actor::Visitor(ticket) };
                 return Some((actor, Command::Cancel { booking: booking?, seat: None }));
@@ -209,7 +217,8 @@ impl Life {
     /// another visitor.
     fn foreseen(&self, ticket: Ticket) -> Vec<CommandId> {
         use Command::*;
-        let timers = [AdmitNext, ExpireAdmissions, EndVisits, ExpireHolds, DrainOnTime, CloseOnTime];
+        let timers =
+            [AdmitNext, ExpireAdmissions, EndVisits, ExpireHolds, DrainOnTime, CloseOnTime, StartPhase];
         let timers = timers.iter().filter_map(|timer| {
             self.opening.due_at(timer, self.now).map(|due| timer.timer_id(&opening_id(), due))
         });
@@ -263,14 +272,16 @@ impl Life {
             let command = match self.opening.due(self.now) {
                 None => return Ok(()),
                 Some(Due::Decide(command)) => command,
-                Some(Due::Random(command)) => command(u32::MAX / 2),
+                Some(Due::Random(command)) => command([0, u32::MAX / 2, u32::MAX][self.history.len() % 3]),
                 Some(Due::Hash(job)) => {
                     let seed = job.needs_seed().map(|_| SEED);
                     job.run(seed)
                 }
             };
             let digest = command.digest(&opening_id());
-            let due = self.opening.due_at(&command, self.now).ok_or("a timer is due at no time")?;
+            let at_once = matches!(command, Command::WithholdSeats { .. }).then_some(self.now);
+            let due =
+                self.opening.due_at(&command, self.now).or(at_once).ok_or("a timer is due at no time")?;
             let id = command.timer_id(&opening_id(), due);
             let actor = Actor::Timer(command.name());
             let request = Request { id, digest, actor, now: self.now, command };
@@ -288,6 +299,12 @@ impl Life {
             Command::HoldBest { best, .. } => best.wheelchair,
             _ => false,
         };
+        // A claim's groups are in no event.
+        if let (Event::VisitorJoined(_), Command::JoinWith { joiner, .. }) = (&event, &request.command) {
+            let required = &self.opening.policy().groups;
+            let is_member = joiner.groups.iter().flatten().any(|group| required.contains(group));
+            rule!(required.is_empty() || is_member, "{joiner:?} joined a presale for {required:?}");
+        }
         self.rules.apply(&event, &request.actor.to_string(), wheelchair)?;
         let numbering = request.command.drawn().map(|drawn| drawn.numbering.clone());
         let fact = Fact {
@@ -362,7 +379,9 @@ impl Life {
             "the same command at once led to {again:?}"
         );
         rule!(resource == self.opening.resource(&request.command), "and to another resource");
-        self.accepted.push(request.clone());
+        if !sets_state(&request.command) {
+            self.accepted.push(request.clone());
+        }
         Ok(())
     }
 
@@ -406,6 +425,8 @@ impl Life {
 fn sender(actor: &Actor, command: &Command) -> Actor {
     match command {
         Command::Join { ticket }
+        | Command::JoinWith { ticket, .. }
+        | Command::JoinWaitlist { ticket }
         | Command::Leave { ticket }
         | Command::Enter { ticket }
         | Command::LeaveWindow { ticket } => Actor::Visitor(*ticket),
@@ -416,6 +437,14 @@ fn sender(actor: &Actor, command: &Command) -> Actor {
         | Command::Release { ticket, .. } => holder(*ticket),
         _ => actor.clone(),
     }
+}
+
+/// Whether it asks for a state, and so acts again once that state has changed.
+fn sets_state(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::JoinWaitlist { .. } | Command::RemoveSource { .. } | Command::RuleSource { .. }
+    )
 }
 
 /// Whether whoever sends it chooses its id.
@@ -430,10 +459,14 @@ fn stays_taken(event: &Event) -> bool {
     !matches!(
         event,
         VisitorJoined(_)
+            | TicketMoved(_)
             | VisitorLeft(_)
             | VisitorsReturned(_)
             | VisitorEntered(_)
             | VisitsEnded(_)
+            | VisitorWaitlisted(_)
+            | TicketsRemoved(_)
+            | SourceRuled(_)
             | HoldReleased(_)
             | OpeningOpened(_)
             | HoldsExpired(_)

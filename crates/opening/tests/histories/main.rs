@@ -10,18 +10,22 @@ mod rules;
 mod asks;
 mod greedy;
 mod life;
+mod policies;
 mod stored;
+
+use std::collections::BTreeMap;
 
 use cqrs_es::Aggregate;
 use cqrs_es::event_sink::EventSink;
 use proptest::prelude::*;
-use usher_events::event::Event;
+use usher_events::event::{Event, TicketState};
 use usher_events::ids::Ticket;
-use usher_opening::{Decision, Fact, Opening, Refusal};
+use usher_opening::{Command, Decision, Fact, Opening, Refusal};
 use usher_shelf::Shelf;
 
 use crate::asks::Step;
-use crate::life::{Happened, Life};
+use crate::greedy::Sale;
+use crate::life::{Happened, Life, opening_id};
 
 /// Evenings in which one person got 16 seats where 4 are the most, as long as
 /// late payments were not counted: with claims and several tickets; 17 and 12
@@ -126,8 +130,68 @@ fn handle(opening: &mut Opening, request: usher_opening::Request) -> (Result<(),
 #[test]
 fn greedy_visitors_end_with_no_more_than_their_share() {
     for seed in GREEDY.into_iter().chain(0..600) {
-        if let Err(broken) = greedy::play(seed) {
+        if let Err(broken) = greedy::play(Sale::Plain, seed) {
             panic!("seed {seed}: {broken}");
+        }
+    }
+}
+
+#[test]
+fn greedy_visitors_get_around_no_rule_of_a_protected_sale() {
+    let mut met = BTreeMap::new();
+    for seed in 0..100 {
+        let life =
+            greedy::play(Sale::Protected, seed).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
+        count(&life, &mut met);
+    }
+    for kind in [
+        "VisitorJoined again after a turn",
+        "VisitorWaitlisted",
+        "VisitorsAdmitted from the waitlist",
+        "TicketsRemoved with holds",
+        "TicketsRemoved by source",
+        "SourceRuled",
+        "SeatsBlocked for a while",
+        "SeatsBlocked for good",
+        "BookingCancelled and blocked",
+        "SeatsHeld after the close",
+        "PolicyChanged by a phase",
+    ] {
+        assert!(met.get(kind).is_some_and(|count| *count >= 8), "{kind} in {met:?}");
+    }
+}
+
+/// Counts the events of a life by their kind, and again by special cases.
+fn count(life: &Life, met: &mut BTreeMap<String, usize>) {
+    let (mut newest, mut is_closed) = (BTreeMap::new(), false);
+    for happened in &life.history {
+        let Happened::Fact(fact) = happened else { continue };
+        let case = match &*fact.event {
+            Event::VisitorJoined(event) => {
+                let earlier = event.subject.and_then(|subject| newest.insert(subject, event.ticket));
+                let state = earlier.and_then(|ticket| life.opening.queue().ticket(&ticket));
+                let had_turn = matches!(state, Some((TicketState::Done | TicketState::Spent, _)));
+                had_turn.then_some("again after a turn")
+            }
+            Event::VisitorsAdmitted(event) if event.waitlist => Some("from the waitlist"),
+            Event::TicketsRemoved(event) if event.visits.iter().any(|it| !it.released.is_empty()) => {
+                Some("with holds")
+            }
+            Event::TicketsRemoved(event) if event.source.is_some() => Some("by source"),
+            Event::SeatsBlocked(event) if event.until.is_some() => Some("for a while"),
+            Event::SeatsBlocked(event) if !event.kept.is_empty() => Some("for good"),
+            Event::BookingCancelled(event) if event.blocked.is_some() => Some("and blocked"),
+            Event::PolicyChanged(_) if fact.digest == Command::StartPhase.digest(&opening_id()) => {
+                Some("by a phase")
+            }
+            Event::SeatsHeld(_) if is_closed => Some("after the close"),
+            Event::SeatsHeld(event) if event.ticket == Ticket::HOUSE => Some("for the house"),
+            _ => None,
+        };
+        is_closed |= matches!(*fact.event, Event::OpeningClosed(_));
+        let kind = fact.event.kind();
+        for kind in case.map(|case| format!("{kind} {case}")).into_iter().chain([kind.to_owned()]) {
+            *met.entry(kind).or_default() += 1;
         }
     }
 }
@@ -138,16 +202,10 @@ fn random_histories_reach_everything_that_an_opening_can_come_to() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
     let mut runner = TestRunner::deterministic();
-    let mut met = std::collections::BTreeMap::<&str, usize>::new();
+    let mut met = BTreeMap::new();
     for _ in 0..400 {
         let steps = asks::history(150).new_tree(&mut runner).unwrap().current();
-        for happened in lived(steps).unwrap().history {
-            if let Happened::Fact(fact) = happened {
-                let by_house = matches!(&*fact.event, Event::SeatsHeld(held) if held.ticket == Ticket::HOUSE);
-                let kind = if by_house { "SeatsHeld for the house" } else { fact.event.kind() };
-                *met.entry(kind).or_default() += 1;
-            }
-        }
+        count(&lived(steps).unwrap(), &mut met);
     }
     for kind in [
         "OpeningRescheduled",
@@ -183,6 +241,10 @@ fn random_histories_reach_everything_that_an_opening_can_come_to() {
         "BookingConfirmed",
         "BookingCancelled",
         "RefundDue",
+        "TicketMoved",
+        "TicketsRemoved",
+        "SourceRuled",
+        "PolicyChanged by a phase",
     ] {
         assert!(met.get(kind).is_some_and(|count| *count >= 8), "{kind} in {met:?}");
     }

@@ -1,7 +1,7 @@
 //! Openings as they were kept by a version: what a later one reads back is only
 //! right if it makes the same of their events.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use proptest::strategy::{Strategy, ValueTree};
@@ -11,8 +11,9 @@ use usher_events::time::Timestamp;
 use usher_opening::{Fact, Opening, VERSION};
 use usher_shelf::snapshot;
 
+use crate::greedy::{self, Sale};
 use crate::life::Happened;
-use crate::{asks, lived};
+use crate::{asks, count, lived};
 
 /// What happened to an opening, and what it came to.
 #[derive(Serialize, Deserialize)]
@@ -34,11 +35,12 @@ fn came_to(happened: &[(Option<Fact>, Timestamp)]) -> Opening {
 
 /// Few evenings on which everything happens that there is.
 fn evenings() -> Vec<StoredOpening> {
-    let (mut runner, mut met, mut evenings) = (TestRunner::deterministic(), BTreeSet::new(), Vec::new());
-    for _ in 0..256 {
-        let steps = asks::history(60).new_tree(&mut runner).unwrap().current();
-        let happened: Vec<_> = lived(steps)
-            .unwrap()
+    let (mut runner, mut met, mut evenings) = (TestRunner::deterministic(), BTreeMap::new(), Vec::new());
+    let random = (0..256).map(|_| lived(asks::history(60).new_tree(&mut runner).unwrap().current()).unwrap());
+    for life in random.chain((0..30).map(|seed| greedy::play(Sale::Protected, seed).unwrap())) {
+        let before = met.len();
+        count(&life, &mut met);
+        let happened: Vec<_> = life
             .history
             .into_iter()
             .map(|happened| match happened {
@@ -46,9 +48,6 @@ fn evenings() -> Vec<StoredOpening> {
                 Happened::Takeover(at) => (None, at),
             })
             .collect();
-        let kinds = happened.iter().filter_map(|(fact, _)| Some(fact.as_ref()?.event.kind()));
-        let before = met.len();
-        met.extend(kinds);
         if met.len() > before {
             let came_to = came_to(&happened);
             evenings.push(StoredOpening { happened, came_to });

@@ -10,6 +10,8 @@ macro_rules! rule {
     };
 }
 
+mod joins;
+mod phases;
 mod places;
 mod seats;
 mod shares;
@@ -19,6 +21,7 @@ use usher_events::event::{EndedVisit, Event, ReleasedHold};
 use usher_events::ids::{HoldId, PaymentReference};
 use usher_events::time::Timestamp;
 
+use joins::Joins;
 use seats::{By, Seats};
 use shares::Shares;
 use waiting_room::WaitingRoom;
@@ -34,6 +37,7 @@ pub(crate) struct Rules {
     room: WaitingRoom,
     seats: Seats,
     shares: Shares,
+    joins: Joins,
     last_at: Timestamp,
 }
 
@@ -45,9 +49,12 @@ impl Rules {
         rule!(at >= self.last_at, "time runs backwards");
         self.last_at = at;
         rule!(members(event) <= MAX_MEMBERS, "{} lists {} members", event.kind(), members(event));
-        self.seats.apply(event, &self.room, &self.shares, &By { actor, wheelchair })?;
+        let by = By { actor, wheelchair };
+        phases::check(event, by.is_timer(), &self.room)?;
+        self.joins.apply(event, &self.room, &self.seats, &self.shares)?;
+        self.seats.apply(event, &self.room, &self.shares, &by)?;
         self.shares.apply(event)?;
-        self.room.apply(event, actor.starts_with("timer:"))?;
+        self.room.apply(event, by.is_timer())?;
         match event {
             Event::VisitorsAdmitted(event) if event.admission.is_none() => self.seats.called(at, &self.room),
             _ => Ok(()),
@@ -82,9 +89,10 @@ fn members(event: &Event) -> usize {
         Event::VisitorsWentAway(event) => event.tickets.len(),
         Event::VisitorsReturned(event) => event.tickets.len(),
         Event::VisitsEnded(event) => event.visits.iter().map(of_visit).sum(),
+        Event::TicketsRemoved(event) => event.visits.iter().map(of_visit).sum(),
         Event::VisitorLeft(event) => event.released.iter().map(of_hold).sum(),
         Event::HoldsExpired(event) => event.holds.iter().map(|expired| of_hold(&expired.released)).sum(),
-        Event::SeatsBlocked(event) => event.seats.len(),
+        Event::SeatsBlocked(event) => event.seats.len() + event.kept.len(),
         Event::SeatsUnblocked(event) => event.seats.len(),
         Event::SeatsHeld(event) => event.seats.len(),
         Event::HoldSwapped(event) => event.seats.len() + event.freed.len(),

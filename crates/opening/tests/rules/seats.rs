@@ -1,18 +1,20 @@
 //! The seats: each in one live hold or booking at a time, each payment
 //! settled once.
 
+mod returns;
 mod sale;
 
 use std::collections::{BTreeSet, HashMap};
 
 use usher_events::event::{
     BookingCancelled, BookingConfirmed, Event, HoldExtended, HoldSwapped, RefundDue, RefundReason,
-    ReleasedHold, SeatsHeld, TicketState,
+    ReleasedHold, SeatsHeld, TicketState, TicketsRemoved, VisitsEnded,
 };
 use usher_events::ids::{BookingId, HoldId, PaymentReference, PlanName, SeatId, ShowingId, Ticket};
 use usher_events::plan::{Plan, Showing};
 use usher_events::time::Timestamp;
 
+use self::returns::Returns;
 use super::places::Hall;
 use super::shares::Shares;
 use super::waiting_room::WaitingRoom;
@@ -30,6 +32,10 @@ pub(super) struct By<'a> {
 impl By<'_> {
     fn is_visitor(&self) -> bool {
         self.actor.starts_with("visitor:")
+    }
+
+    pub(super) fn is_timer(&self) -> bool {
+        self.actor.starts_with("timer:")
     }
 }
 
@@ -78,6 +84,7 @@ pub(super) struct Seats {
     extensions: HashMap<Ticket, u32>,
     bookings: HashMap<BookingId, Booking>,
     settled: HashMap<(HoldId, PaymentReference), bool>,
+    returns: Returns,
 }
 
 fn of(showing: &ShowingId, seats: &[SeatId]) -> BTreeSet<Seat> {
@@ -107,6 +114,8 @@ impl Seats {
         shares: &Shares,
         by: &By<'_>,
     ) -> Result<(), String> {
+        self.returns.check_on_time(event, by)?;
+        let before = room.policy().return_within_s.filter(|_| !room.closed()).map(|_| self.taken.clone());
         match event {
             Event::OpeningScheduled(event) => {
                 for (name, plan) in &event.plans {
@@ -125,12 +134,7 @@ impl Seats {
                 self.unblock(&event.showing.showing, &event.unblocked)?;
             }
             Event::BookingMoved(event) => self.moved(event)?,
-            Event::SeatsBlocked(event) => {
-                for seat in of(&event.showing, &event.seats) {
-                    let by = self.taken.insert(seat.clone(), Taken::Blocked);
-                    rule!(by.is_none(), "seat {seat:?} is taken by {by:?} and went off sale");
-                }
-            }
+            Event::SeatsBlocked(event) => self.blocked(event, room, by)?,
             Event::SeatsUnblocked(event) => self.unblocked(event, room, by)?,
             Event::SeatsHeld(event) => self.held(event, room, by)?,
             Event::HoldSwapped(event) => self.swapped(event, room, by)?,
@@ -142,22 +146,27 @@ impl Seats {
                 for expired in &event.holds {
                     let hold = expired.released.hold;
                     let overtaken = shares.is_being_paid(hold) && self.may_extend(expired.ticket, room);
-                    rule!(!overtaken, "the end of {hold} overtook its payment");
+                    let is_called_off = self.showings[&expired.released.showing].cancelled;
+                    rule!(!overtaken || is_called_off, "the end of {hold} overtook its payment");
                     self.end(event.at, expired.ticket, &expired.released, Stage::Expired)?;
                 }
             }
             Event::VisitorLeft(event) => {
                 self.leave(event.at, event.ticket, event.state, &event.released, shares)?;
             }
-            Event::VisitsEnded(event) => {
-                for visit in &event.visits {
-                    self.leave(event.at, visit.ticket, visit.state, &visit.released, shares)?;
+            Event::VisitsEnded(VisitsEnded { visits, .. })
+            | Event::TicketsRemoved(TicketsRemoved { visits, .. }) => {
+                for visit in visits {
+                    self.leave(event.at(), visit.ticket, visit.state, &visit.released, shares)?;
                 }
             }
             Event::BookingConfirmed(event) => self.booked(event, room, shares, by)?,
             Event::BookingCancelled(event) => self.cancelled(event, room, shares, by)?,
             Event::RefundDue(event) => self.refunded(event, room, shares, by)?,
             _ => {}
+        }
+        if let Some(before) = before {
+            self.note_returns(event, &before, room);
         }
         Ok(())
     }
@@ -204,7 +213,7 @@ impl Seats {
         let (showing, seats, at) = event;
         let chosen = of(showing, seats);
         rule!(chosen.len() == seats.len() && !chosen.is_empty(), "a seat is chosen twice at once");
-        rule!(!room.closed(), "seats were chosen after the close");
+        rule!(!room.closed() || ticket == Ticket::HOUSE, "seats were chosen after the close");
         let (shown, hall) = self.shown(showing)?;
         rule!(!shown.cancelled, "seats were chosen of what does not take place");
         let unknown = seats.iter().find(|seat| !hall.has(seat));
@@ -288,7 +297,7 @@ impl Seats {
             hold.stage
         );
         // Nobody can ask for that: only who is paying gets it.
-        let for_payment = by.actor.starts_with("timer:") && shares.is_being_paid(event.hold);
+        let for_payment = by.is_timer() && shares.is_being_paid(event.hold);
         rule!(for_payment == (hold.expires_at <= event.at), "a hold was extended after its end, or before");
         let extensions = self.extensions.entry(event.ticket).or_default();
         *extensions += 1;
@@ -445,7 +454,7 @@ impl Seats {
             rule!(shares.booked_by(event.ticket) > 0, "a visitor cancelled what was none of theirs");
         }
         let called_off = self.showings[&event.showing].cancelled;
-        rule!(called_off || !by.actor.starts_with("timer:"), "a booking was cancelled by nobody");
+        rule!(called_off || !by.is_timer(), "a booking was cancelled by nobody");
         let Some(booking) = self.bookings.get_mut(&event.booking) else {
             return Err("an unknown booking was cancelled".to_owned());
         };
@@ -455,6 +464,7 @@ impl Seats {
             rule!(booking.seats.remove(&seat), "seat {seat:?} was not booked");
             let by = self.taken.remove(&seat);
             rule!(by == Some(Taken::Booking(event.booking)), "seat {seat:?} comes free from {by:?}");
+            self.taken.extend(event.blocked.as_ref().map(|_| (seat, Taken::Blocked)));
         }
         rule!(booking.seats == of(&event.showing, &event.remaining), "other seats stay booked");
         Ok(())

@@ -61,6 +61,10 @@ impl Shares {
         self.payments.iter().any(|(paid, _)| *paid == hold)
     }
 
+    pub(super) fn subject(&self, ticket: &Ticket) -> Option<Hash> {
+        self.claims.get(ticket).copied()
+    }
+
     fn person(&self, ticket: Ticket) -> Person {
         self.claims.get(&ticket).map_or(Person::Unnamed(ticket), |who| Person::Claimed(*who))
     }

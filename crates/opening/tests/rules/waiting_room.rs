@@ -31,6 +31,7 @@ pub(super) struct WaitingRoom {
     cohort: BTreeSet<Ticket>,
     cohort_root: Hash,
     moved: HashMap<Ticket, Ticket>,
+    waitlist: BTreeSet<Ticket>,
     drawn: bool,
     last_number: u32,
     serving_number: u32,
@@ -54,7 +55,15 @@ impl WaitingRoom {
         self.inside(ticket) && self.visits.get(ticket).is_some_and(|end| at < *end)
     }
 
-    fn ticket(&self, ticket: &Ticket) -> Option<TicketState> {
+    /// When all who are inside or admitted have left at the latest, and no earlier than `at`.
+    pub(super) fn empty_by(&self, at: Timestamp) -> Timestamp {
+        let ends = self.deadlines.iter().map(|(ticket, deadline)| {
+            deadline.plus_s(if self.inside(ticket) { 0 } else { self.policy.stay_for_s })
+        });
+        ends.fold(at, Timestamp::max)
+    }
+
+    pub(super) fn ticket(&self, ticket: &Ticket) -> Option<TicketState> {
         self.tickets.get(ticket).copied()
     }
 
@@ -95,6 +104,7 @@ impl WaitingRoom {
                         matches!(was, Some(TicketState::Waiting | TicketState::Lobby)),
                         "{was:?} went away"
                     );
+                    rule!(!self.waitlist.contains(ticket), "somebody on the waitlist went away");
                     self.tickets.insert(*ticket, TicketState::Away);
                 }
             }
@@ -117,6 +127,21 @@ impl WaitingRoom {
                 self.tickets.insert(event.ticket, TicketState::Inside);
                 self.deadlines.insert(event.ticket, event.leave_by);
                 self.visits.insert(event.ticket, event.leave_by);
+            }
+            Event::VisitorWaitlisted(event) => {
+                let was = self.ticket(&event.ticket);
+                rule!(
+                    self.policy.waitlist_enter_within_s.is_some() && !self.closed(),
+                    "there is no waitlist"
+                );
+                rule!(was == Some(TicketState::Waiting), "{was:?} joined the waitlist");
+                rule!(self.waitlist.insert(event.ticket), "somebody joined the waitlist twice");
+            }
+            Event::TicketsRemoved(event) => {
+                for visit in &event.visits {
+                    rule!(visit.state != TicketState::Left, "a removal looks as if the visitor had left");
+                    self.end(visit.ticket, visit.state)?;
+                }
             }
             Event::VisitsEnded(event) => self.visits_ended(event, timer)?,
             Event::SeatsHeld(event) if event.ticket != Ticket::HOUSE => {
@@ -271,11 +296,17 @@ impl WaitingRoom {
                 "number {} is admitted before {first:?}",
                 admitted.number
             );
+            let waitlisted = self.waitlist.remove(&admitted.ticket);
+            rule!(waitlisted == event.waitlist, "waitlisted: {waitlisted}, but not admitted so");
             self.tickets.insert(admitted.ticket, TicketState::Admitted);
             self.deadlines.insert(admitted.ticket, event.enter_by);
             self.serving_number = self.serving_number.max(admitted.number);
         }
-        rule!(event.enter_by == event.at.plus_s(self.policy.enter_within_s), "another time to enter");
+        let within_s = match self.policy.waitlist_enter_within_s {
+            Some(longer_s) if event.waitlist => longer_s.max(self.policy.enter_within_s),
+            _ => self.policy.enter_within_s,
+        };
+        rule!(event.enter_by == event.at.plus_s(within_s), "another time to enter");
         rule!(event.serving_number == self.serving_number, "serving number {}", event.serving_number);
         let taken = self.in_window();
         rule!(taken <= self.policy.capacity, "{taken} in the window for {}", self.policy.capacity);

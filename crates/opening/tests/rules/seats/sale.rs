@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use usher_events::event::{BookingMoved, HallChanged, SeatsUnblocked, ShowingChanged};
 use usher_events::ids::{SeatId, ShowingId, Ticket};
 use usher_events::plan::Showing;
+use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
 use super::{By, Hold, Seats, Stage, Taken, WaitingRoom, of};
@@ -35,6 +36,7 @@ impl Seats {
             hold.seats.clear();
         }
         self.taken.retain(|(of, _), _| of != id);
+        self.returns.forget(|(of, _)| of == id);
         self.showings.remove(id);
         self.showing(&event.showing)
     }
@@ -67,11 +69,16 @@ impl Seats {
         by: &By<'_>,
     ) -> Result<(), String> {
         rule!(!event.seats.is_empty(), "nothing went on sale");
-        rule!(event.by_hand != by.actor.starts_with("timer:"), "{} put seats on sale", by.actor);
+        rule!(event.by_hand != by.is_timer(), "{} put seats on sale", by.actor);
         if !event.by_hand {
             let hall = &self.plans[&self.begun_in[&event.showing]];
-            let early = event.seats.iter().find(|seat| !hall.is_sold(seat, event.at));
-            rule!(early.is_none() && !room.closed(), "seat {early:?} is not sold yet");
+            for seat in of(&event.showing, &event.seats) {
+                let is_due = match self.returns.withheld_until(&seat) {
+                    Some(until) => until <= event.at,
+                    None => hall.is_sold(&seat.1, event.at) && !room.closed() && !self.returns.is_kept(&seat),
+                };
+                rule!(is_due, "seat {seat:?} is not sold yet");
+            }
         }
         self.unblock(&event.showing, &event.seats)
     }
@@ -80,8 +87,28 @@ impl Seats {
         for seat in of(showing, seats) {
             let by = self.taken.remove(&seat);
             rule!(by == Some(Taken::Blocked), "seat {seat:?} is sold from now on, and was {by:?}");
+            self.returns.forget(|known| *known == seat);
         }
         Ok(())
+    }
+
+    /// The tickets with held or booked seats in a showing.
+    pub(in super::super) fn customers(&self, showing: &ShowingId) -> Vec<Ticket> {
+        let taken = self.taken.iter().filter(|((of, _), _)| of == showing);
+        let tickets = taken.filter_map(|(_, by)| match by {
+            Taken::Hold(hold) => Some(self.holds[hold].ticket),
+            Taken::Booking(booking) => Some(self.bookings[booking].ticket),
+            Taken::Blocked => None,
+        });
+        tickets.collect()
+    }
+
+    /// How many seats of a showing any visitor may have; none if it is not on sale.
+    pub(super) fn left(&self, shown: &Showing, at: Timestamp, policy: &Policy) -> Option<usize> {
+        let is_sold =
+            !shown.cancelled && at.ms_since(shown.starts_at) < i64::from(policy.sold_until_s) * 1_000;
+        let free = |seat: &SeatId| !self.taken.contains_key(&(shown.showing.clone(), seat.clone()));
+        is_sold.then(|| self.plans[&shown.plan].left(free, policy, (shown, at)))
     }
 
     /// Somebody was called in, and finds a seat whatever those take who hold none yet.
@@ -90,14 +117,7 @@ impl Seats {
         if !policy.only_while_seats_last || self.showings.is_empty() {
             return Ok(());
         }
-        let sold = |shown: &&Showing| {
-            !shown.cancelled && at.ms_since(shown.starts_at) < i64::from(policy.sold_until_s) * 1_000
-        };
-        let left = self.showings.values().filter(sold).map(|shown| {
-            let free = |seat: &SeatId| !self.taken.contains_key(&(shown.showing.clone(), seat.clone()));
-            self.plans[&shown.plan].left(free, policy, (shown, at))
-        });
-        let left = left.sum::<usize>();
+        let left: usize = self.showings.values().filter_map(|shown| self.left(shown, at, policy)).sum();
         let live =
             self.holds.values().filter(|hold| hold.stage == Stage::Live && hold.ticket != Ticket::HOUSE);
         let holding = live.map(|hold| hold.ticket).collect::<BTreeSet<_>>().len();
