@@ -20,9 +20,9 @@ type Seats = BTreeMap<u32, Vec<u32>>;
 
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Returns {
-    /// Freed from holds by the event that is being folded.
+    /// By showing: what the event that is being folded frees from visitors' holds, and how many from all holds.
     #[serde(skip)]
-    released: Seats,
+    released: BTreeMap<u32, (Vec<u32>, usize)>,
     /// Free, and to be withheld.
     #[serde(with = "super::as_pairs")]
     pending: Seats,
@@ -69,10 +69,12 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    /// Seats of a visitor's hold are free again.
-    pub(super) fn seats_released(&mut self, showing: usize, seats: &[u32]) {
+    /// Seats of a hold are free again. The house's are not withheld, but the showing was sold out without them.
+    pub(super) fn seats_released(&mut self, showing: usize, seats: &[u32], is_house: bool) {
         if self.policy.return_within_s.is_some() {
-            self.returns.released.entry(index(showing)).or_default().extend(seats);
+            let (of_visitors, freed) = self.returns.released.entry(index(showing)).or_default();
+            of_visitors.extend(seats.iter().filter(|_| !is_house));
+            *freed += seats.len();
         }
     }
 
@@ -87,8 +89,8 @@ impl Opening {
             return;
         }
         let mut pending = std::mem::take(&mut self.returns.pending);
-        for (showing, seats) in std::mem::take(&mut self.returns.released) {
-            let was_sold_out = self.left_in(&self.showings[showing as usize], at) <= seats.len();
+        for (showing, (seats, freed)) in std::mem::take(&mut self.returns.released) {
+            let was_sold_out = self.left_in(&self.showings[showing as usize], at) <= freed;
             if was_sold_out {
                 pending.entry(showing).or_default().extend(seats);
             }

@@ -46,9 +46,7 @@ impl Opening {
         let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
         let (_, freed) = self.find_seats(&event.showing, &event.freed)?;
         self.set_seats(showing, &freed, SeatState::Free);
-        if event.ticket != Ticket::HOUSE {
-            self.seats_released(showing, &freed);
-        }
+        self.seats_released(showing, &freed, event.ticket == Ticket::HOUSE);
         self.set_seats(showing, &seats, SeatState::Held);
         let repriced = self.repriced_by(event);
         let hold = self.holds.get_mut(&event.hold).ok_or(ApplyError::Hold(event.hold))?;
@@ -73,9 +71,8 @@ impl Opening {
     pub(crate) fn hold_ended(&mut self, released: &ReleasedHold, state: HoldState) -> Result<(), ApplyError> {
         let (showing, seats) = self.end_hold(released.hold, state)?;
         self.set_seats(showing, &seats, SeatState::Free);
-        if self.holds.get(&released.hold).is_some_and(|hold| hold.ticket != Ticket::HOUSE) {
-            self.seats_released(showing, &seats);
-        }
+        let is_house = self.holds.get(&released.hold).is_some_and(|hold| hold.ticket == Ticket::HOUSE);
+        self.seats_released(showing, &seats, is_house);
         Ok(())
     }
 

@@ -78,7 +78,8 @@ impl Seats {
         };
         let freed: Vec<&Seat> = before.iter().filter(is_returned).map(|(seat, _)| seat).collect();
         let must_wait = |showing: &ShowingId| {
-            let freed = freed.iter().filter(|(of, _)| of == showing).count();
+            let freed =
+                before.keys().filter(|seat| seat.0 == *showing && !self.taken.contains_key(*seat)).count();
             let left = self.left(&self.showings[showing], event.at(), room.policy());
             left.is_some_and(|left| is_cancelled || left <= freed)
         };
