@@ -790,6 +790,68 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/source-reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Report the largest sources.
+         * @description Sources are recorded while the policy has `max_per_source`. This changes nothing. It is a POST because the
+         *     opening's writer answers it.
+         */
+        post: operations["report_sources"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/openings/{opening}/sources/{source}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Exempt or block a source, or undo that.
+         * @description The rule applies to later joins without a claim.
+         */
+        put: operations["rule_source"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/openings/{opening}/sources/{source}/tickets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Remove a source's tickets, and release their holds.
+         * @description It needs a `reason`, which the visitors and auditors see. Their bookings stay, and nobody's number changes.
+         *     After a failure, repeat the request to remove the rest.
+         */
+        delete: operations["remove_source"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/tickets/{ticket}": {
         parameters: {
             query?: never;
@@ -813,7 +875,11 @@ export interface paths {
          */
         put: operations["join"];
         post?: never;
-        /** Leave the queue permanently. */
+        /**
+         * Leave the queue permanently, or remove a visitor from it.
+         * @description An operator's request removes the ticket and releases its holds. It needs a `reason`, which the visitor and
+         *     auditors see. The ticket becomes spent, and nobody else's number changes.
+         */
         delete: operations["leave"];
         options?: never;
         head?: never;
@@ -930,6 +996,27 @@ export interface paths {
          *     request it once they have a ticket, but not during the peak of joins.
          */
         post: operations["receipt"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/openings/{opening}/tickets/{ticket}/waitlist": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Join the waitlist.
+         * @description While no seat is left, a waiting visitor can stay in the queue without heartbeats. When their turn comes, the
+         *     webhook `visitor.admitted` is sent, and they have the policy's `waitlist_enter_within_s` to enter.
+         */
+        put: operations["join_waitlist"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1272,6 +1359,23 @@ export interface webhooks {
         put?: never;
         /** A showing was changed */
         post: operations["on_showing_changed"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "visitor.admitted": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A visitor on the waitlist was admitted */
+        post: operations["on_visitor_admitted"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2165,6 +2269,8 @@ export interface components {
              * @description The ticket's number at the time.
              */
             number?: number | null;
+            /** @description Why an operator removed the ticket. */
+            reason?: string | null;
             /**
              * @description Position of the record in the log.
              * @example 3.1041
@@ -2471,7 +2577,7 @@ export interface components {
         JoinBody: {
             /**
              * @description An entry claim, required if the policy's `join` is `claim`: a JWT signed by the booking frontend (EdDSA or
-             *     RS256) with `iss`, `aud`, `sub` and `exp`. Otherwise it is verified but not stored.
+             *     RS256) with `iss`, `aud`, `sub` and `exp`, and optionally `groups`. It exempts from the limit per source.
              */
             claim?: string | null;
         };
@@ -2849,6 +2955,31 @@ export interface components {
              */
             pay_by?: string | null;
         };
+        /** @description A scheduled change of who may join and of the seat limit, such as the general sale after a presale. */
+        Phase: {
+            /**
+             * @description Replaces the policy's `groups`. If omitted, no group is required.
+             * @example []
+             */
+            groups?: string[];
+            /**
+             * @description Who may join: `anyone` or `claim`.
+             * @example anyone
+             */
+            join: string;
+            /**
+             * Format: int32
+             * @description Replaces the policy's `max_seats`, which counts the seats of all phases. If null, the limit stays.
+             * @example 4
+             */
+            max_seats?: number | null;
+            /**
+             * Format: date-time
+             * @description When it starts.
+             * @example 2026-03-02T11:00:00Z
+             */
+            starts_at: string;
+        };
         /**
          * @description A seat's label and price.
          * @example {
@@ -3190,7 +3321,7 @@ export interface components {
             max_seats?: number | null;
             /**
              * Format: int32
-             * @description `full`, `too-many-tickets`: the limit of queue tickets.
+             * @description `full`, `too-many-tickets`, `source-limit`: the limit of queue tickets.
              */
             max_tickets?: number | null;
             /**
@@ -3219,13 +3350,19 @@ export interface components {
             present?: number | null;
             /**
              * @description `refund-due`: seats-taken, too-late, hold-released, already-booked, other-seats or too-many-seats.
-             *     `pass-refused`, `claim-refused`: why the token was rejected.
+             *     `pass-refused`, `claim-refused`: why the token was rejected. `no-waitlist`: off, seats-left or not-waiting.
              */
             reason?: string | null;
             /** @description `already-in`: the booking reference. */
             reference?: string | null;
             /** @description `refund-due`: the refund's id, as in the `refund.due` webhook and the list of refunds. */
             refund?: string | null;
+            /**
+             * Format: date-time
+             * @description `source-limit`: when a place behind the draw is available. `not-in-group`: when the next phase starts. Null
+             *     if there is none.
+             */
+            retry_at?: string | null;
             /** @description `place-rule`: the first rule that was violated. */
             rule?: string | null;
             /** @description `hall-in-use`: a seat that the new plan does not preserve. */
@@ -3534,16 +3671,26 @@ export interface components {
              */
             misses: number;
             /**
+             * Format: date-time
+             * @description When the next phase starts, if there is one.
+             * @example 2026-03-02T11:00:00Z
+             */
+            next_phase_at?: string | null;
+            /**
              * @description `merchant`: the merchant confirms a hold after payment. `none`: the visitor confirms it without payment.
              * @example merchant
              */
             payment: string;
+            /** @description Whether a person can join again after their turn, while under `max_seats`. */
+            rejoin: boolean;
             /**
              * Format: int32
              * @description Seconds after a showing starts at which sales stop.
              * @example 0
              */
             sold_until_s: number;
+            /** @description Whether visitors can join a waitlist while no seat is left. */
+            waitlist: boolean;
         };
         /** @description An opening's policy. Changes never move existing deadlines. */
         RulesDocument: {
@@ -3601,6 +3748,12 @@ export interface components {
              */
             enter_within_s: number;
             /**
+             * @description If not empty, a claim's `groups` must include one of these. Requires `join` to be `claim`.
+             * @default []
+             * @example []
+             */
+            groups: string[];
+            /**
              * Format: int32
              * @description Length of a hold, and of each extension, in seconds.
              * @default 300
@@ -3635,6 +3788,22 @@ export interface components {
              * @example 86400
              */
             max_payment_s: number | null;
+            /**
+             * Format: int32
+             * @description Maximum number of live queue tickets without a claim from one IPv4 address or IPv6 /64. If null, sources are
+             *     neither limited nor recorded.
+             * @default null
+             * @example 10
+             */
+            max_per_source: number | null;
+            /**
+             * Format: int32
+             * @description A higher limit per source once the lobby has closed, so that visitors who share an address can join behind
+             *     the draw. If null, `max_per_source` still applies.
+             * @default null
+             * @example 100
+             */
+            max_per_source_after_draw: number | null;
             /**
              * Format: int32
              * @description Maximum number of held and booked seats per person in the opening, across all showings and, if claims
@@ -3675,6 +3844,26 @@ export interface components {
              */
             payment: string;
             /**
+             * @description Upcoming phases, in order. When one starts, it changes this policy and leaves the list.
+             * @default []
+             * @example []
+             */
+            phases: components["schemas"]["Phase"][];
+            /**
+             * @description Whether a person with a claim can join again at the back after their turn, while under `max_seats`.
+             * @default false
+             */
+            rejoin: boolean;
+            /**
+             * Format: int32
+             * @description Cancelled seats, and holds that end in a sold-out showing, stay off sale until the visits under way have
+             *     ended, and then for a random time of up to this many seconds. Requires `only_while_seats_last`. If null,
+             *     they go on sale at once.
+             * @default null
+             * @example 600
+             */
+            return_within_s: number | null;
+            /**
              * Format: int32
              * @description Seconds after a showing starts at which sales stop. 0 stops them at the start, -1800 half an hour earlier.
              * @default 86400
@@ -3688,6 +3877,14 @@ export interface components {
              * @example 600
              */
             stay_for_s: number;
+            /**
+             * Format: int32
+             * @description Seconds that a visitor on the waitlist has to enter. Requires `only_while_seats_last`. If null, there is no
+             *     waitlist.
+             * @default null
+             * @example 1800
+             */
+            waitlist_enter_within_s: number | null;
             /**
              * Format: int32
              * @description Wheelchair spaces are reserved for wheelchair users until this many seconds before a showing starts. If
@@ -3985,6 +4182,8 @@ export interface components {
              * @example 2026-03-02T12:00:00Z
              */
             ends_at?: string | null;
+            /** @example 0013-20260302-01-4 */
+            external_id?: string | null;
             /** @example gangnam-1 */
             plan: string;
             prices?: components["schemas"]["Prices"] | null;
@@ -4025,6 +4224,11 @@ export interface components {
              * @example null
              */
             ends_at?: string | null;
+            /**
+             * @description The performance's id in your own system. The console and `usher audit check` report two showings with one id.
+             * @example 0013-20260302-01-4
+             */
+            external_id?: string | null;
             /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
@@ -4077,6 +4281,7 @@ export interface components {
             cancelled: boolean;
             /** Format: date-time */
             ends_at?: string | null;
+            external_id?: string | null;
             opening: string;
             plan: string;
             prices?: components["schemas"]["Prices"] | null;
@@ -4108,6 +4313,8 @@ export interface components {
              * @description End time; null removes it. If omitted, it moves with `starts_at`.
              */
             ends_at?: string | null;
+            /** @description The performance's id in your own system; null removes it. */
+            external_id?: string | null;
             /**
              * @description Another of the opening's plans. If nothing is held and nothing was ever booked, any plan is allowed.
              *     Otherwise it must keep every seat's label and price, and can add seats.
@@ -4146,6 +4353,11 @@ export interface components {
              * @example 2026-03-02T12:00:00Z
              */
             ends_at?: string | null;
+            /**
+             * @description The performance's id in the operator's own system, if known.
+             * @example 0013-20260302-01-4
+             */
+            external_id?: string | null;
             /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
@@ -4202,6 +4414,11 @@ export interface components {
              * @example null
              */
             ends_at?: string | null;
+            /**
+             * @description The performance's id in your own system. The console and `usher audit check` report two showings with one id.
+             * @example 0013-20260302-01-4
+             */
+            external_id?: string | null;
             /**
              * @description Name of the hall's seating plan.
              * @example gangnam-1
@@ -4312,6 +4529,71 @@ export interface components {
              * @example 61
              */
             sold: number;
+        };
+        /** @description The tickets that came from one IPv4 address or IPv6 /64. */
+        SourceFigures: {
+            /**
+             * @description Not in reports.
+             * @example 3.1042
+             */
+            as_of?: string;
+            /**
+             * Format: int32
+             * @description Seats that its tickets hold. Only in reports.
+             * @example 8
+             */
+            held_seats?: number;
+            /**
+             * Format: int32
+             * @description Tickets that operators have removed.
+             * @example 0
+             */
+            removed: number;
+            rule: components["schemas"]["SourceRule"];
+            /**
+             * Format: int32
+             * @description Live tickets with a claim.
+             * @example 2
+             */
+            signed_in: number;
+            /**
+             * @description A keyed hash of the address, different in each opening.
+             * @example 9f31c2aa0b8e4c9f
+             */
+            source: string;
+            /**
+             * Format: int32
+             * @description Live tickets without a claim. The limit counts these.
+             * @example 10
+             */
+            tickets: number;
+        };
+        /** @description An opening's largest sources. */
+        SourceReport: {
+            /** @example 3.1042 */
+            as_of: string;
+            /** @description The 20 with the most live tickets, then up to 20 others that are exempt or blocked. */
+            sources: components["schemas"]["SourceFigures"][];
+            /**
+             * Format: int32
+             * @description Live tickets of all sources.
+             * @example 6000
+             */
+            tickets: number;
+        };
+        /**
+         * @description How joins without a claim are treated that come from one source.
+         * @enum {string}
+         */
+        SourceRule: "limited" | "exempt" | "blocked";
+        /**
+         * @description A source's new rule.
+         * @example {
+         *       "rule": "exempt"
+         *     }
+         */
+        SourceRuleBody: {
+            rule: components["schemas"]["SourceRule"];
         };
         /** @description A seat of a showing, as staff see it. */
         StaffSeatDocument: {
@@ -4674,6 +4956,23 @@ export interface components {
                 [key: string]: components["schemas"]["ViewDocument"];
             };
         };
+        /** @description A visitor on the waitlist whose turn it is. */
+        VisitorAdmittedData: {
+            /**
+             * Format: date-time
+             * @description Deadline to enter.
+             */
+            enter_by: string;
+            /** Format: int32 */
+            number: number;
+            opening: string;
+            /** @description The visitor's queue ticket. */
+            ticket: string;
+        };
+        /** @description A webhook whose `type` is `visitor.admitted`. */
+        VisitorAdmittedEvent: components["schemas"]["WebhookEvent"] & {
+            data: components["schemas"]["VisitorAdmittedData"];
+        };
         /** @description A page of visitors. */
         VisitorsDocument: {
             /** @example 3.1042 */
@@ -4774,7 +5073,7 @@ export interface components {
             /** @example 1.0 */
             specversion: string;
             /**
-             * @description `holds/`, `bookings/` or `showings/`, followed by the id.
+             * @description `holds/`, `bookings/`, `showings/` or `tickets/`, followed by the id.
              * @example bookings/528ca33d-0b8e-4c9f-8f5e-3f1c7a3a9f10
              */
             subject: string;
@@ -6226,6 +6525,8 @@ export interface operations {
     cancel: {
         parameters: {
             query?: {
+                /** @description Staff only: keep the seats off sale, for this reason */
+                block?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
@@ -6657,6 +6958,8 @@ export interface operations {
     cancel_seat: {
         parameters: {
             query?: {
+                /** @description Staff only: keep the seat off sale, for this reason */
+                block?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
             };
@@ -9975,6 +10278,322 @@ export interface operations {
             };
         };
     };
+    report_sources: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Nothing"];
+            };
+        };
+        responses: {
+            /** @description The current figures */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SourceReport"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    rule_source: {
+        parameters: {
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+                /** @description From a source report */
+                source: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SourceRuleBody"];
+            };
+        };
+        responses: {
+            /** @description The source with its rule */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SourceFigures"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-source` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    remove_source: {
+        parameters: {
+            query?: {
+                /** @description `true`: block the source first */
+                block?: boolean;
+                /** @description `true`: remove tickets with a claim too */
+                signed_in?: boolean;
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
+            header?: never;
+            path: {
+                opening: string;
+                /** @description From a source report */
+                source: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The source after the removal */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SourceFigures"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-source` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid`: the `reason` is missing */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     ticket: {
         parameters: {
             query?: {
@@ -10071,7 +10690,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `claim-needed`; `claim-refused` with a reason: malformed, too-large, algorithm, issuer, unknown-key, signature, audience, expired, not-yet-valid or subject */
+            /** @description Problem `claim-needed`; `claim-refused` with a reason: malformed, too-large, algorithm, issuer, unknown-key, signature, audience, expired, not-yet-valid or subject; `not-in-group`; `source-blocked` */
             403: {
                 headers: {
                     [name: string]: unknown;
@@ -10089,7 +10708,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with the state of the person's ticket, or `too-many-tickets` */
+            /** @description Problem `full` or `wrong-state`; `inside-elsewhere`, `already-served` with the state of the person's ticket, or `too-many-tickets`; `source-limit` with `retry_at` if there is a place behind the draw */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10156,7 +10775,10 @@ export interface operations {
     };
     leave: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
+                reason?: string;
+            };
             header?: never;
             path: {
                 opening: string;
@@ -10166,7 +10788,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Left; returns the current ticket */
+            /** @description Left or removed; returns the current ticket */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -10213,6 +10835,15 @@ export interface operations {
             };
             /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid`: an operator gave no `reason` */
+            422: {
                 headers: {
                     [name: string]: unknown;
                 };
@@ -10728,6 +11359,132 @@ export interface operations {
                 };
             };
             /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            410: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `too-large` */
+            413: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unsupported-media-type` */
+            415: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `invalid` identifies the field */
+            422: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `overloaded`, `outcome-unknown`, `owner-changed`, `owner-unreachable` or, during an upgrade, `older-instances`: retry with the same id after `Retry-After` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    join_waitlist: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                opening: string;
+                ticket: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Nothing"];
+            };
+        };
+        responses: {
+            /** @description Already on the waitlist */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketAnswer"];
+                };
+            };
+            /** @description On the waitlist */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TicketAnswer"];
+                };
+            };
+            /** @description Problem `malformed` identifies the parameter or the JSON error */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized`: missing or unknown credentials */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden`: these credentials lack permission */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening` or `unknown-ticket` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `no-waitlist` with a reason: off, seats-left or not-waiting; `wrong-state` */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `gone`: the ticket is done, left or spent. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
@@ -11678,6 +12435,35 @@ export interface operations {
         requestBody: {
             content: {
                 "application/cloudevents+json": components["schemas"]["ShowingChangedEvent"];
+            };
+        };
+        responses: {
+            /** @description Delivered. After any other response, usher retries */
+            "2XX": {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+        };
+    };
+    on_visitor_admitted: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The event's `id` */
+                "webhook-id": string;
+                /** @description When this attempt was sent, in seconds since the Unix epoch */
+                "webhook-timestamp": string;
+                /** @description Signatures according to Standard Webhooks, separated by spaces */
+                "webhook-signature": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/cloudevents+json": components["schemas"]["VisitorAdmittedEvent"];
             };
         };
         responses: {
