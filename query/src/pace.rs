@@ -227,7 +227,7 @@ fn last_idle_bucket(status: &OpeningStatus, from: i64, end: i64) -> Option<i64> 
     let starts = (from / BUCKET_MS..end / BUCKET_MS).rev().map(|bucket| bucket * BUCKET_MS);
     starts.filter(|start| !status.outflow.contains_key(start)).find(|start| {
         let [joined, admitted] = [&status.inflow, &status.outflow]
-            .map(|flow| flow.range(start + BUCKET_MS..).map(|(_, count)| u64::from(*count)).sum::<u64>());
+            .map(|flow| flow.range(start + BUCKET_MS..=end).map(|(_, count)| u64::from(*count)).sum::<u64>());
         // Later joins account for everybody who was admitted since or still waits.
         joined > 0 && joined >= admitted + waiting
     })

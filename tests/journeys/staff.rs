@@ -80,8 +80,12 @@ async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
         reqwest::get(format!("{}/openapi.json", usher.url())).await.unwrap().json().await.unwrap();
     let (id, ticket) = (Uuid::new_v4().to_string(), Visitor::new().ticket.to_string());
     let refund = format!("{id}.0");
-    let selling = ["/holds/", "/bookings/", "/refunds/", "/seats", "/vitals"];
-    for (role, work) in [("reader", &["/vitals"][..]), ("door", &["/check-ins/"]), ("box-office", &selling)] {
+    let selling = ["/holds/", "/bookings/", "/refunds/", "/seats", "/vitals", "/source-reports"];
+    for (role, work) in [
+        ("reader", &["/vitals", "/source-reports"][..]),
+        ("door", &["/check-ins/"]),
+        ("box-office", &selling),
+    ] {
         let key = key_of(role, &usher).await;
         for (path, methods) in described["paths"].as_object().unwrap() {
             let filled = path.split('/').skip(2).map(|part| match part {

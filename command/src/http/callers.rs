@@ -54,6 +54,18 @@ impl FromRequestParts<Shared> for Operator {
     }
 }
 
+/// Staff who may read the figures of the opening in the path.
+pub(super) struct Reader(pub(super) Actor);
+
+impl FromRequestParts<Shared> for Reader {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &Shared) -> Result<Self, Problem> {
+        let (caller, opening) = caller_in(parts, state).await?;
+        Ok(Self(Actor::Operator(caller.reading_operator(Some(&opening))?.clone())))
+    }
+}
+
 /// Who sells for the house in the opening in the path: its box office, or an operator.
 pub(super) struct BoxOffice(pub(super) Actor);
 

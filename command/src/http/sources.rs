@@ -1,7 +1,6 @@
 //! The sources of joins: finding the largest, exempting or blocking one, and removing its tickets.
 
 use axum::extract::State;
-use axum::http::HeaderMap;
 use axum::response::Response;
 use serde::Deserialize;
 use usher_events::event::SourceRule;
@@ -13,7 +12,7 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::callers::Operator;
+use super::callers::{Operator, Reader};
 use super::tickets::Nothing;
 use super::{Shared, answer};
 use crate::writer::Reply;
@@ -41,6 +40,8 @@ struct SourceFigures {
     /// Tickets that operators have removed.
     #[schema(example = 0)]
     removed: u32,
+    /// limited, exempt or blocked.
+    #[schema(value_type = String, example = "limited")]
     rule: SourceRule,
     /// Seats that its tickets hold. Only in reports.
     #[schema(nullable = false, example = 8)]
@@ -80,10 +81,9 @@ struct SourceReport {
 async fn report_sources(
     State(state): State<Shared>,
     Path(opening): Path<OpeningId>,
-    headers: HeaderMap,
+    Reader(actor): Reader,
     Json(Nothing {}): Json<Nothing>,
 ) -> Result<Response, Problem> {
-    let actor = Actor::Operator(state.keys.caller(&headers)?.reading_operator(Some(&opening))?.clone());
     state.decide(opening, None, actor, Command::AskSources).await
 }
 
@@ -92,6 +92,7 @@ async fn report_sources(
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({"rule": "exempt"}))]
 struct SourceRuleBody {
+    #[schema(inline)]
     rule: SourceRule,
 }
 

@@ -110,6 +110,7 @@ async fn join(
     responses(
         (status = 200, description = "Left or removed; returns the current ticket", body = TicketAnswer),
         (status = 404, description = "Problem `unknown-opening` or `unknown-ticket`"),
+        (status = 410, description = "Problem `gone`: the ticket to remove has already ended"),
         (status = 422, description = "Problem `invalid`: an operator gave no `reason`")
     )
 )]

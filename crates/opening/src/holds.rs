@@ -215,6 +215,10 @@ impl Opening {
         // Seats may be given back after the sale, too.
         if indexes.iter().any(|seat| !found.seats.contains(seat)) {
             self.check_sold(now, &ticket, at)?;
+            // Returned seats wait for the visits under way, which a hold's extensions must not outlast.
+            if self.policy.return_within_s.is_some() {
+                self.may_hold(now, &ticket)?;
+            }
         }
         if !has_same_seats {
             self.check_places(now, ticket, at, &found.seats, &indexes, wheelchair)?;

@@ -10,8 +10,12 @@ use super::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
 
 impl Opening {
     pub(super) fn remove(&self, now: Timestamp, ticket: Ticket, reason: &str) -> Result<Decision, Refusal> {
-        let live = (!self.entry_of(&ticket)?.state.is_final()).then_some(ticket);
-        self.removal(now, live.into_iter(), None, reason)
+        let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
+        match self.queue.entry(at).state {
+            _ if self.queue.removed.contains(at) => Ok(Decision::Repeated),
+            state if state.is_final() => Err(Refusal::Gone { state }),
+            _ => self.removal(now, [ticket].into_iter(), None, reason),
+        }
     }
 
     /// Removes as many of a source's live tickets as one event can list. The caller repeats this for the rest.

@@ -131,6 +131,11 @@ impl World {
         let someone = |world: &Self, state| world.someone(at, who, state).unwrap_or(anyone);
         let (ticket, command) = match what % 32 {
             0..=7 => (anyone, Command::Join { ticket: anyone }),
+            8 if which % 2 == 0 => {
+                let command = Command::Remove { ticket: anyone, reason: "a script".to_owned() };
+                self.command(at, Actor::Operator("op".into()), command);
+                return self.timers();
+            }
             8 => (anyone, Command::Leave { ticket: anyone }),
             9 => {
                 let ticket = someone(self, TicketState::Away);

@@ -240,6 +240,10 @@ async fn a_snapshot_of_this_version_is_what_this_version_makes_of_the_log() {
         panic!("{} is new: commit it, and remove the last one", kept.display());
     }
     let (serving, begun) = Serving::start(&log, &kept).await;
-    assert_eq!(begun, [records.len() as Offset; 2], "raise `VERSION` in projector/src/lanes/snapshot.rs");
+    assert_eq!(
+        begun,
+        [records.len() as Offset; 2],
+        "raise `VERSION` in projector/src/memory_store/snapshot.rs"
+    );
     serving.answers_as_if_it_never_stopped(&facts).await;
 }

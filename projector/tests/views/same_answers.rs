@@ -87,6 +87,8 @@ fn random_histories_have_draws_moves_holds_bookings_refunds_and_ends() {
         "CheckInUndone",
         "CodeReplaced",
         "RefundPaid",
+        "VisitorWaitlisted",
+        "SourceRuled",
     ];
     let kinds = Event::TYPES.iter().map(|(kind, _)| *kind).filter(|kind| !kind.starts_with("Writer"));
     let wanted = kinds.chain(["a lobby of several", "a takeover", "a void record"]);

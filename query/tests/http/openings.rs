@@ -31,7 +31,7 @@ async fn a_status_tells_the_state_the_line_the_seats_and_what_it_is_true_of() {
             "rules",
             json!({
                 "payment": "merchant", "max_seats": 4, "max_extensions": 1, "sold_until_s": 86_400, "misses": 1,
-                "books_again": false, "cancel_until_s": null,
+                "books_again": false, "cancel_until_s": null, "rejoin": false, "waitlist": false,
             }),
         ),
         ("sold_out", json!(false)),

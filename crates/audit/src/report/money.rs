@@ -102,6 +102,11 @@ impl Page<'_> {
                         "{seats} 결제가 {late} 늦게 들어왔습니다."
                     )
                 }
+                RefundReason::HoldReleased if hold.ended_by == "TicketsRemoved" => say!(
+                    self,
+                    "An operator removed the visitor, which released {seats}.",
+                    "운영자가 방문자를 대기열에서 제외하여 {seats} 선점이 해제되었습니다."
+                ),
                 RefundReason::HoldReleased => say!(
                     self,
                     "The buyer gave {seats} back while paying.",

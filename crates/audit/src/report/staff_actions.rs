@@ -39,6 +39,8 @@ impl Page<'_> {
                 let name = text(name);
                 say!(self, "shop {name}", "매표소 {name}")
             }
+            // The only timer that cancels bookings is that of a cancelled showing.
+            "timer" => say!(self, "the organiser, with the showing", "주최 측(회차 취소)"),
             _ => say!(self, "the buyer", "구매자"),
         }
     }

@@ -129,3 +129,15 @@ fn the_waitlist_is_for_those_who_wait_while_no_seat_is_left() {
     refused(given(four_in_line()), CAT, "off");
     given(open()).when(change_policy(json!({"return_within_s": 60}))).then_invalid("policy.return_within_s");
 }
+
+#[test]
+fn a_partner_cannot_extend_a_hold_and_swap_to_a_seat_that_returns_after_their_visit() {
+    let mut sale = ann_holds(&ALL[..6]).and(booked(at(3), 1, ANN, &ALL[..6]).into()).at(at(300));
+    sale.done(hold(2, BEN, &["B3"]));
+    sale.done(cancel_seat(1, "A1"));
+    assert_eq!(withheld(&mut sale), Some((1, 651_000)));
+    sale.done(extend(2, BEN, 1));
+    let mut back = sale.at(at(651));
+    back.timers();
+    back.when(swap(2, BEN, &["A1", "B3"])).then_refused(Refusal::TooLateToHold { until: at(601) });
+}

@@ -137,3 +137,12 @@ fn the_report_lists_the_largest_sources_and_those_with_a_rule() {
         (&largest, &json!(2), &json!("blocked"))
     );
 }
+
+#[test]
+fn a_ticket_that_has_ended_by_itself_cannot_be_removed() {
+    let remove = |ticket| Command::Remove { ticket, reason: "script".to_owned() };
+    let mut line = given(four_in_line()).and(left(at(1), ANN));
+    line.when(remove(ANN)).then_refused(Refusal::Gone { state: TicketState::Left });
+    line.done(remove(BEN));
+    line.when(remove(BEN)).then_repeated();
+}

@@ -263,6 +263,9 @@ impl Person {
         let rule = *[SourceRule::Limited, SourceRule::Exempt, SourceRule::Blocked].choose(random).unwrap();
         let command = match (random.random_range(0..14), self.bookings.choose(random).copied()) {
             (0, _) => Command::Remove { ticket, reason },
+            (2 | 6 | 11, _) if self.holds.last().is_some_and(|(_, holder)| *holder == ticket) => {
+                Command::Remove { ticket, reason }
+            }
             (1, _) => Command::RemoveSource { source, signed_in: random.random_bool(0.2), reason },
             (2 | 3, _) => Command::RuleSource { source, rule },
             (4 | 5, Some(booking)) => Command::CancelAndBlock { booking, seat: None, reason },

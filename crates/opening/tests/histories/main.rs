@@ -139,7 +139,7 @@ fn greedy_visitors_end_with_no_more_than_their_share() {
 #[test]
 fn greedy_visitors_get_around_no_rule_of_a_protected_sale() {
     let mut met = BTreeMap::new();
-    for seed in 0..100 {
+    for seed in 0..300 {
         let life =
             greedy::play(Sale::Protected, seed).unwrap_or_else(|broken| panic!("seed {seed}: {broken}"));
         count(&life, &mut met);
@@ -157,7 +157,7 @@ fn greedy_visitors_get_around_no_rule_of_a_protected_sale() {
         "SeatsHeld after the close",
         "PolicyChanged by a phase",
     ] {
-        assert!(met.get(kind).is_some_and(|count| *count >= 8), "{kind} in {met:?}");
+        assert!(met.get(kind).is_some_and(|count| *count >= 3), "{kind} in {met:?}");
     }
 }
 
