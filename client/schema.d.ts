@@ -4549,7 +4549,11 @@ export interface components {
              * @example 0
              */
             removed: number;
-            rule: components["schemas"]["SourceRule"];
+            /**
+             * @description limited, exempt or blocked.
+             * @example limited
+             */
+            rule: string;
             /**
              * Format: int32
              * @description Live tickets with a claim.
@@ -4582,18 +4586,17 @@ export interface components {
             tickets: number;
         };
         /**
-         * @description How joins without a claim are treated that come from one source.
-         * @enum {string}
-         */
-        SourceRule: "limited" | "exempt" | "blocked";
-        /**
          * @description A source's new rule.
          * @example {
          *       "rule": "exempt"
          *     }
          */
         SourceRuleBody: {
-            rule: components["schemas"]["SourceRule"];
+            /**
+             * @description How joins without a claim are treated that come from one source.
+             * @enum {string}
+             */
+            rule: "limited" | "exempt" | "blocked";
         };
         /** @description A seat of a showing, as staff see it. */
         StaffSeatDocument: {
@@ -10833,7 +10836,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description Problem `archived`: half a year has passed since the opening's close and its last showing */
+            /** @description Problem `gone`: the ticket to remove has already ended. Problem `archived`: half a year has passed since the opening's close and its last showing */
             410: {
                 headers: {
                     [name: string]: unknown;
