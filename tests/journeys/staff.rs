@@ -91,6 +91,7 @@ async fn every_command_is_refused_to_the_roles_whose_work_it_is_not() {
             let filled = path.split('/').skip(2).map(|part| match part {
                 "{ticket}" => ticket.as_str(),
                 "{refund}" => &refund,
+                "{source}" => "9f31c2aa0b8e4c9f",
                 part if part.starts_with('{') => &id,
                 part => part,
             });

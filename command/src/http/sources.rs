@@ -59,6 +59,9 @@ struct SourceReport {
     #[schema(example = 6_000)]
     tickets: u32,
     /// The 20 with the most live tickets, then up to 20 others that are exempt or blocked.
+    #[schema(example = json!([{
+        "source": "9f31c2aa0b8e4c9f", "tickets": 10, "signed_in": 2, "removed": 0, "rule": "limited", "held_seats": 8
+    }]))]
     sources: Vec<SourceFigures>,
     #[schema(example = "3.1042")]
     as_of: String,

@@ -14,6 +14,7 @@ fn call_of(template: &str, method: &str) -> Call {
         .replace("{ticket}", &visitor('a').ticket)
         .replace("{refund}", "{booking}.0")
         .replace("{plan}", "hall-9")
+        .replace("{source}", "9f31c2aa0b8e4c9f")
         .replace("{showing}", "late");
     let path = ["{admission}", "{hold}", "{extension}", "{payment}", "{booking}", "{check_in}"]
         .iter()
