@@ -4576,7 +4576,19 @@ export interface components {
         SourceReport: {
             /** @example 3.1042 */
             as_of: string;
-            /** @description The 20 with the most live tickets, then up to 20 others that are exempt or blocked. */
+            /**
+             * @description The 20 with the most live tickets, then up to 20 others that are exempt or blocked.
+             * @example [
+             *       {
+             *         "held_seats": 8,
+             *         "removed": 0,
+             *         "rule": "limited",
+             *         "signed_in": 2,
+             *         "source": "9f31c2aa0b8e4c9f",
+             *         "tickets": 10
+             *       }
+             *     ]
+             */
             sources: components["schemas"]["SourceFigures"][];
             /**
              * Format: int32
