@@ -53,6 +53,7 @@ public final class Sale {
       sale.changeBooking(booking);
       sale.abandonBankTransfer(sale.enter());
       sale.postpone();
+      sale.waitForASeat();
 
       var events = webhooks.awaitEveryType(sale.url, sale.opening);
       expect(won(23_000), ((BookingConfirmedEvent) events.get("booking.confirmed")).getData().getAmount());
@@ -84,12 +85,20 @@ public final class Sale {
     openings.schedule(opening, body, null);
   }
 
-  private Visitor enter() throws Exception {
+  /** A visitor who has joined and has no pass yet. */
+  private Visitor join() throws Exception {
     var secret = new byte[32];
     new SecureRandom().nextBytes(secret);
     var ticket = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(secret));
     var queue = new QueueApi(Clients.connect(url, Base64.getUrlEncoder().withoutPadding().encodeToString(secret)));
     queue.join(opening, ticket, new JoinBody());
+    return new Visitor(ticket, null, queue, null);
+  }
+
+  private Visitor enter() throws Exception {
+    var joined = join();
+    var ticket = joined.ticket();
+    var queue = joined.queue();
     var deadline = Instant.now().plus(Checks.PATIENCE);
     while (Instant.now().isBefore(deadline)) {
       try {
@@ -149,7 +158,7 @@ public final class Sale {
   private void changeBooking(BookingAnswer booking) throws Exception {
     staff.moveBooking(opening, booking.getBooking(), randomUUID(), new MoveBody().seats(List.of("A3", "A2")), null);
     shop.replaceCode(opening, booking.getBooking(), randomUUID(), null);
-    expect(List.of("A3"), shop.cancelSeat(opening, booking.getBooking(), "A2", null).getSeats());
+    expect(List.of("A3"), shop.cancelSeat(opening, booking.getBooking(), "A2", null, null).getSeats());
   }
 
   private void abandonBankTransfer(Visitor visitor) throws Exception {
@@ -159,6 +168,16 @@ public final class Sale {
     shop.start(opening, hold, payment, new PaymentBody().payBy(NOW.plusHours(1)), null);
     visitor.queue().leaveWindow(opening, visitor.ticket());
     shop.end(opening, hold, payment, null);
+  }
+
+  /** No seat is left while sales are stopped, so a visitor can join the waitlist. */
+  private void waitForASeat() throws Exception {
+    var stopped = Map.<String, Object>of(
+        "only_while_seats_last", true, "waitlist_enter_within_s", 1_800, "sold_until_s", -30 * 86_400);
+    openings.changePolicy(opening, randomUUID(), stopped, null);
+    var visitor = join();
+    expect("waiting", visitor.queue().joinWaitlist(opening, visitor.ticket(), Map.of()).getState());
+    openings.changePolicy(opening, randomUUID(), Map.of("sold_until_s", 0), null);
   }
 
   /** Fields that are not set keep their values, and an explicit null removes one. */
