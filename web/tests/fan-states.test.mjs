@@ -112,10 +112,11 @@ const TABLE = {
     },
   },
   "remove the visitors": {
-    // From the back, so that nobody moves up. `booked` has no live ticket, and stays as before.
+    // From the back, so that nobody moves up.
     act: async ({ fans: { lobby, waiting, called, choosing, holding, booked } }) => {
+      await assert.rejects(service.operate("DELETE", `${booked.opening}/${booked.place}?reason=Booked`), /: 410 /);
       let answer;
-      for (const { opening, place } of [lobby, booked, waiting, called, choosing, holding]) {
+      for (const { opening, place } of [lobby, waiting, called, choosing, holding]) {
         answer = await service.operate("DELETE", `${opening}/${place}?reason=${encodeURIComponent(REASON)}`);
         await known(service, opening, `/${place}`, (/** @type {any} */ { state } = {}) => ["spent", "done"].includes(state));
       }
