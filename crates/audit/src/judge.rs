@@ -11,6 +11,7 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
 
+use crate::evidence::Evidence;
 use crate::published_heads::{Head, PublishedHeads};
 use crate::referee::{Broken, Fact, Referee};
 
@@ -187,6 +188,8 @@ pub struct Judge {
     pub referee: Referee,
     /// Whether offsets may be left out, as Kafka does.
     pub has_gaps: bool,
+    /// What the log was compared with.
+    pub evidence: Evidence,
     tenures: HashMap<Partition, Tenure>,
     chains: HashMap<OpeningId, Chain>,
     only: Option<OpeningId>,

@@ -6,9 +6,11 @@
 
 mod deprecated;
 pub mod draw;
+pub mod evidence;
 pub mod halls;
 pub mod history;
 pub mod judge;
+mod messages;
 pub mod published_heads;
 pub mod referee;
 pub mod report;

@@ -73,7 +73,7 @@ impl Rule {
             audit::Rule::Removals => Self::Kept,
             audit::Rule::Shares => Self::Shares,
             audit::Rule::Payments => Self::Once,
-            audit::Rule::Unchanged => Self::Durable,
+            audit::Rule::Events | audit::Rule::Unchanged => Self::Durable,
             audit::Rule::Draw | audit::Rule::Numbers | audit::Rule::Deadlines => Self::Kept,
         }
     }

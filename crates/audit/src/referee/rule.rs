@@ -26,12 +26,13 @@ pub enum Rule {
     Removals,
     Returns,
     Phases,
+    Events,
     Unchanged,
 }
 
 impl Rule {
     /// All of them, in the order in which people ask.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 15] = [
         Self::Draw,
         Self::Numbers,
         Self::Order,
@@ -45,6 +46,7 @@ impl Rule {
         Self::Removals,
         Self::Returns,
         Self::Phases,
+        Self::Events,
         Self::Unchanged,
     ];
 
@@ -64,6 +66,7 @@ impl Rule {
             Self::Removals => "only operators remove tickets, with a reason, and the holds are released",
             Self::Returns => "returned seats are withheld as the policy requires",
             Self::Phases => "phases start on time and as announced",
+            Self::Events => "every event was possible at its time, and each of its fields is correct",
             Self::Unchanged => "nothing is changed afterwards",
         }
     }

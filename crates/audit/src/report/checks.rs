@@ -229,7 +229,9 @@ impl Page<'_> {
                 "Sale phases start on time and as announced.",
                 "판매 단계는 공지한 시각에 공지한 대로 시작한다."
             ),
-            Rule::Unchanged => say!(self, "Nothing is changed afterwards.", "나중에 고치지 않는다."),
+            Rule::Events | Rule::Unchanged => {
+                say!(self, "Nothing is changed afterwards.", "나중에 고치지 않는다.")
+            }
         }
     }
 
@@ -313,7 +315,7 @@ impl Page<'_> {
                 let phases = count(changes.filter(|act| !act.is_by_hand()).count());
                 say!(self, "Scheduled phases started: {phases}.", "예약된 단계 전환은 {phases}번이었습니다.")
             }
-            Rule::Unchanged => say!(
+            Rule::Events | Rule::Unchanged => say!(
                 self,
                 "{records} records, each chained to the one before.",
                 "기록 {records}개가 앞 기록과 사슬로 이어져 있습니다."
@@ -330,7 +332,7 @@ impl Page<'_> {
             Rule::Capacity | Rule::Phases => "evening",
             Rule::Seats | Rule::Shares | Rule::Deadlines | Rule::Returns => "seats",
             Rule::Payments => "money",
-            Rule::Unchanged => "proof",
+            Rule::Events | Rule::Unchanged => "proof",
         };
         let (held, broke, unknown) = (
             say!(self, "Held", "지켜짐"),
