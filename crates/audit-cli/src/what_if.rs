@@ -22,7 +22,7 @@ pub struct Options {
     /// Admissions per minute.
     #[arg(long, value_name = "PER_MINUTE", value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     rate: Option<u32>,
-    /// How long an unpaid hold lasts.
+    /// Length of a hold. Visitors who needed longer to pay lose their seats.
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u32).range(5..=86_400))]
     hold_for: Option<u32>,
     /// Maximum seats per person. Raising it does not make visitors request more seats.
@@ -67,24 +67,24 @@ type Row<'a> = (&'a str, &'a dyn Fn(&Outcome) -> String);
 
 fn text(compared: &Compared) -> String {
     let lasting = |ms: i64| Language::English.lasting(ms / 1_000 * 1_000);
-    let after = |ms: Option<i64>| ms.map_or("not".to_owned(), lasting);
+    let after = |ms: Option<i64>| ms.map_or("never".to_owned(), lasting);
     let number = |of: fn(&Outcome) -> usize| move |outcome: &Outcome| count(of(outcome) as u64);
     let rows: [Row<'_>; 8] = [
-        ("19 of 20 seats sold after", &|outcome| after(outcome.mostly_sold_after_ms)),
+        ("95% sold after", &|outcome| after(outcome.mostly_sold_after_ms)),
         ("sold out after", &|outcome| after(outcome.sold_out_after_ms)),
         ("seats sold", &|outcome| count(outcome.seats_sold.unsigned_abs())),
-        ("called", &number(|outcome| outcome.called)),
-        ("never called", &number(|outcome| outcome.never_called)),
-        ("of the called, got seats", &number(|outcome| outcome.buyers)),
-        ("half of them waited up to", &|outcome| lasting(outcome.half_waited_ms)),
-        ("19 of 20 waited up to", &|outcome| lasting(outcome.most_waited_ms)),
+        ("admitted", &number(|outcome| outcome.called)),
+        ("never admitted", &number(|outcome| outcome.never_called)),
+        ("buyers", &number(|outcome| outcome.buyers)),
+        ("median wait", &|outcome| lasting(outcome.half_waited_ms)),
+        ("p95 wait", &|outcome| lasting(outcome.most_waited_ms)),
     ];
-    let mut text = format!("{:<28}{:>14}{:>14}{:>14}\n", "", "was", "played again", "would be");
+    let mut text = format!("{:<28}{:>14}{:>14}{:>14}\n", "", "actual", "replayed", "predicted");
     for (what, of) in rows {
         let [was, again, would_be] = [&compared.was, &compared.played_again, &compared.would_be].map(of);
         text += &format!("{what:<28}{was:>14}{again:>14}{would_be:>14}\n");
     }
-    text + "\n`Played again` has the rules that were: as far as it is from what was, so far may the last column be \
-            from the truth.\nThe same visitors come and go when they did, choose for as long and pay as they did. \
-            Who was never called does what\nsomebody else did. Any free seats will do.\n"
+    text + "\n`replayed` simulates the original rules: its difference from `actual` indicates the margin of error.\n\
+            Visitors arrive, choose and pay as they did, but accept any free seats. Those who were never admitted\n\
+            copy another visitor.\n"
 }

@@ -1,9 +1,9 @@
 //! What each visitor showed of themselves.
 
-use usher_events::event::TicketState;
+use usher_events::event::{RefundReason, TicketState};
 use usher_events::time::Timestamp;
 
-use crate::history::{End, History, Hold, How, Moment, Step};
+use crate::history::{End, History, Hold, How, Moment, Refund, Step};
 
 /// Some seats that somebody kept. Times are in milliseconds.
 #[derive(Debug, Clone, Copy)]
@@ -13,6 +13,13 @@ pub(super) struct Held {
     pub(super) seats: i64,
     pub(super) lasted: i64,
     pub(super) end: End,
+    /// From its start until it was paid for, even if too late.
+    pub(super) paid_after: Option<i64>,
+    /// How often it was extended, and whether it would be again if time ran out.
+    pub(super) extensions: u32,
+    pub(super) extends: bool,
+    /// Whether a slow payment's deadline replaced the hold's.
+    pub(super) is_slow: bool,
 }
 
 /// A visit from being called on.
@@ -58,10 +65,16 @@ impl People {
         for late in history.sales.bookings.iter().filter(|booking| booking.late) {
             ends[late.hold as usize] = Some((late.when, End::Booked));
         }
+        let mut paid: Vec<_> =
+            ends.iter().map(|end| end.filter(|(_, end)| *end == End::Booked).map(|(when, _)| when)).collect();
+        let is_late = |it: &&Refund| matches!(it.reason, RefundReason::TooLate | RefundReason::SeatsTaken);
+        for refund in history.sales.refunds.iter().filter(is_late) {
+            paid[refund.hold as usize].get_or_insert(refund.when);
+        }
         let mut holds: Vec<Vec<HoldOutcome<'_>>> = vec![Vec::new(); history.visitors.len()];
-        for (hold, end) in history.sales.holds.iter().zip(ends) {
+        for ((hold, end), paid) in history.sales.holds.iter().zip(ends).zip(paid) {
             if let Some(visitor) = hold.visitor {
-                holds[visitor as usize].push((hold, end));
+                holds[visitor as usize].push((hold, end, paid));
             }
         }
         let stock = history.stock(None);
@@ -123,8 +136,8 @@ impl People {
     }
 }
 
-/// A hold, and how it ended.
-type HoldOutcome<'a> = (&'a Hold, Option<(Moment, End)>);
+/// A hold, how it ended, and when it was paid for.
+type HoldOutcome<'a> = (&'a Hold, Option<(Moment, End)>, Option<Moment>);
 
 /// The visit after the first call, or after the second if that was missed; if
 /// all of it is in the log.
@@ -148,7 +161,7 @@ fn visit(steps: &[Step], holds: &[HoldOutcome<'_>]) -> Option<Visit> {
 fn came(steps: &[Step], holds: &[HoldOutcome<'_>], called: Step, next: Step) -> Option<Visit> {
     let over = steps.iter().find(|step| step.when > next.when && step.how != How::Entered)?.when.at;
     let (mut last, mut held) = (next.when.at, Vec::new());
-    for (hold, end) in holds {
+    for (hold, end, paid) in holds {
         let (ended, end) = (*end)?;
         let began = hold.began();
         if began < next.when || began.at > over {
@@ -159,6 +172,11 @@ fn came(steps: &[Step], holds: &[HoldOutcome<'_>], called: Step, next: Step) -> 
             seats: i64::try_from(hold.seats().len()).unwrap_or(0),
             lasted: ended.at.ms_since(began.at),
             end,
+            paid_after: paid.map(|paid| paid.at.ms_since(began.at)),
+            extensions: hold.extensions,
+            // A hold whose payment has started is extended automatically.
+            extends: hold.extensions > 0 || hold.paid_since.is_some(),
+            is_slow: false,
         });
         last = ended.at;
     }

@@ -23,6 +23,8 @@ enum Next {
         freed: i64,
         sold: i64,
     },
+    /// A visitor pays for this many seats after the hold expired, within the grace period.
+    PaysLate(u32, i64),
     /// A visitor wants seats, as the hold at this place of their visit; or looks
     /// once more, as there were too few.
     Choose(u32, u32),
@@ -127,19 +129,46 @@ impl Simulation<'_> {
             Next::Seats { freed, sold } => {
                 self.held -= freed + sold;
                 self.holding = self.holding.saturating_sub(1);
-                self.sold += sold;
-                let for_sale = self.for_sale(now);
-                if is_mostly_sold(self.sold, for_sale) {
-                    self.mostly_sold.get_or_insert(now);
-                }
-                if self.sold >= for_sale {
-                    self.sold_out.get_or_insert(now);
+                self.sell(now, sold);
+            }
+            Next::PaysLate(visitor, seats) => {
+                if self.for_sale(now) - self.held - self.sold >= seats {
+                    self.bought[visitor as usize] = true;
+                    self.sell(now, seats);
                 }
             }
             Next::Choose(visitor, nth) => self.chooses(now, visitor, nth, Next::LookAgain(visitor, nth)),
             Next::LookAgain(visitor, nth) => self.chooses(now, visitor, nth, Next::Left),
             Next::Left => self.taken = self.taken.saturating_sub(1),
             Next::Look => {}
+        }
+    }
+
+    fn sell(&mut self, now: Timestamp, seats: i64) {
+        self.sold += seats;
+        let for_sale = self.for_sale(now);
+        if is_mostly_sold(self.sold, for_sale) {
+            self.mostly_sold.get_or_insert(now);
+        }
+        if self.sold >= for_sale {
+            self.sold_out.get_or_insert(now);
+        }
+    }
+
+    /// How long a hold lasts under the rules, whether it is booked then, and when a late payment follows.
+    fn outcome_of(&self, now: Timestamp, held: &Held) -> (i64, bool, Option<i64>) {
+        let rules = self.rules.hold_for_s.zip(self.history.policy_at(now)).filter(|_| !held.is_slow);
+        let Some((hold_for_s, policy)) = rules else { return (held.lasted, held.end == End::Booked, None) };
+        // Whoever did not pay extends only as often as they did.
+        let extends = held.extends && held.paid_after.is_some();
+        let extensions = if extends { policy.max_extensions } else { held.extensions };
+        let deadline = i64::from(hold_for_s) * 1_000 * i64::from(1 + extensions);
+        let grace = i64::from(policy.late_payment_grace_s) * 1_000;
+        match held.paid_after {
+            Some(paid) if paid < deadline => (paid, true, None),
+            Some(paid) => (deadline, false, (paid <= deadline + grace).then_some(paid)),
+            None if held.end == End::Expired => (deadline, false, None),
+            None => (held.lasted.min(deadline), false, None),
         }
     }
 
@@ -207,21 +236,19 @@ impl Simulation<'_> {
 
     fn chooses(&mut self, now: Timestamp, visitor: u32, nth: u32, if_too_few: Next) {
         let Some(visit) = self.visits[visitor as usize].take() else { return };
-        if let Some(Held { after, seats, lasted, end }) = visit.held.get(nth as usize).copied() {
+        if let Some(held @ Held { after, seats, .. }) = visit.held.get(nth as usize).copied() {
             let seats = self.rules.max_seats.map_or(seats, |most| seats.min(i64::from(most)));
             if self.for_sale(now) - self.held - self.sold < seats {
                 // Looking for them was a part of the visit in vain, and so is looking again.
                 let stays = (self.people.in_vain - after).max(0) / 2;
                 self.later(now, stays, if_too_few);
             } else {
-                // Seats that ran out are kept as long as the rule says.
-                let lasts = match (end, self.rules.hold_for_s) {
-                    (End::Expired, Some(hold_for_s)) => i64::from(hold_for_s) * 1_000,
-                    _ => lasted,
-                };
+                let (lasts, buys, late) = self.outcome_of(now, &held);
+                if let Some(paid_after) = late {
+                    self.later(now, paid_after, Next::PaysLate(visitor, seats));
+                }
                 self.held += seats;
                 self.holding += 1;
-                let buys = end == End::Booked;
                 self.bought[visitor as usize] |= buys;
                 let (freed, sold) = if buys { (0, seats) } else { (seats, 0) };
                 self.later(now, lasts, Next::Seats { freed, sold });

@@ -4,11 +4,11 @@ use serde_json::json;
 use usher_audit::history::History;
 use usher_audit::what_if::{Outcome, Rules};
 use usher_events::event::TicketState;
-use usher_events::ids::{Actor, Ticket};
+use usher_events::ids::{Actor, PaymentId, Ticket};
 use usher_opening::Command;
 
 use crate::history;
-use crate::house::House;
+use crate::house::{House, shop};
 
 /// Six come to the lobby for five seats. Each comes in ten seconds after the call,
 /// takes a seat, and has paid twenty seconds later; who finds none leaves.
@@ -61,4 +61,42 @@ fn who_may_have_fewer_seats_leaves_more_for_others() {
     let rules = Rules { max_seats: Some(1), ..Rules::default() };
     let (was, would_be) = (Outcome::under(&opening, &Rules::default()), Outcome::under(&opening, &rules));
     assert!(would_be.buyers > was.buyers, "{would_be:?} after {was:?}");
+}
+
+/// Four take a seat each, and pay after 20, 50, 80 and 110 seconds. The last two told usher that they were paying.
+fn paid_slowly(hold_for_s: u32, late_payment_grace_s: u32) -> History {
+    let mut house =
+        House::new(json!({"hold_for_s": hold_for_s, "late_payment_grace_s": late_payment_grace_s}));
+    house.at(-60);
+    let everybody: Vec<Ticket> = (1..=4).map(|who| house.join(who)).collect();
+    house.at(1);
+    let mut holds = Vec::new();
+    for (seat, ticket) in (1..).zip(everybody) {
+        house.enter(ticket);
+        let hold = house.hold(ticket, &format!("A{seat}"));
+        if seat > 2 {
+            let payment = PaymentId(house.id());
+            house.ask(shop(), Command::StartPayment { hold, payment, pay_by: None });
+        }
+        holds.push(hold);
+    }
+    for (second, hold) in (21..).step_by(30).zip(holds) {
+        house.at(second);
+        house.pay(hold, &format!("p-{hold}"));
+    }
+    house.at(3_600);
+    history(&house.log)
+}
+
+#[test]
+fn another_hold_length_sells_what_it_really_sells_to_slow_payers() {
+    for (grace_s, sold) in [(0, [0, 2, 4]), (15, [1, 3, 4])] {
+        let lengths = [10, 45, 120];
+        let openings = lengths.map(|hold_for_s| paid_slowly(hold_for_s, grace_s));
+        assert_eq!(openings.each_ref().map(|opening| Outcome::of(opening).seats_sold), sold);
+        for opening in &openings {
+            let rules = lengths.map(|length| Rules { hold_for_s: Some(length), ..Rules::default() });
+            assert_eq!(rules.map(|rules| Outcome::under(opening, &rules).seats_sold), sold);
+        }
+    }
 }
