@@ -124,7 +124,7 @@ async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
     let (code, said) = audit(dir.path(), &format!("receipt {}", kept.display())).await;
     assert!(code == 0 && said.starts_with("The log kept its promise"), "{said}");
     let (code, said) = audit(dir.path(), &format!("check --published {folder}")).await;
-    assert!(code == 0 && said.contains("held    the checkpoints are of what was published"), "{said}");
+    assert!(code == 0 && said.contains("held    the published heads are signed"), "{said}");
 
     let false_log = dir.path().join("false.usher");
     rewritten(&dir.path().join("log.usher"), &false_log);

@@ -12,9 +12,8 @@ import { createInterface } from "node:readline";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { joins, known } from "./console.mjs";
-import { KEY, PATIENCE_MS, Service } from "./service.mjs";
+import { BINARY, KEY, PATIENCE_MS, Service } from "./service.mjs";
 
-const BINARY = process.env.PAGES_BINARY ?? new URL("../../target/debug/usher", import.meta.url).pathname;
 const README = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
 const FIRST_COMMAND = README.split("```sh\n")[1].split("\n")[0];
 

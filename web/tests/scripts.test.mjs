@@ -14,11 +14,10 @@ import { describe, test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 import { known } from "./console.mjs";
-import { KEY, PATIENCE_MS, Service } from "./service.mjs";
+import { BINARY, KEY, PATIENCE_MS, Service } from "./service.mjs";
 
 /** @typedef {import("node:test").TestContext} Context */
 
-const BINARY = process.env.PAGES_BINARY ?? new URL("../../target/debug/usher", import.meta.url).pathname;
 const LONG = { timeout: 5 * PATIENCE_MS };
 const SHOP = generateKeyPairSync("ed25519");
 const [HOUSEHOLD, NEIGHBOUR, SCHOOL, SCRIPT] = ["2001:db8:aaaa:1:", "2001:db8:aaaa:2:", "198.51.100.", "203.0.113.77"];

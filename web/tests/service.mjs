@@ -12,7 +12,7 @@ import { chromium } from "playwright-core";
 
 export const KEY = "an-operator-key-for-the-tests-of-pages";
 export const MERCHANT_KEY = "a-merchant-key-for-the-tests-of-pages-";
-const BINARY = process.env.PAGES_BINARY ?? new URL("../../target/debug/usher", import.meta.url).pathname;
+export const BINARY = process.env.PAGES_BINARY ?? new URL("../../target/debug/usher", import.meta.url).pathname;
 const BROWSER = process.env.CHROMIUM ?? "/usr/bin/chromium";
 // Nothing of the browser's own goes out of the machine.
 const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",

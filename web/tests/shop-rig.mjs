@@ -6,13 +6,12 @@ import { once } from "node:events";
 import { createServer, request } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { KEY, MERCHANT_KEY, PATIENCE_MS } from "./service.mjs";
+import { BINARY, KEY, MERCHANT_KEY, PATIENCE_MS } from "./service.mjs";
 
 /** @typedef {{base: string, child: import("node:child_process").ChildProcess}} Running */
 /** @typedef {{method: string, path: string, headers: import("node:http").IncomingHttpHeaders, body: Buffer}} Call */
 /** @typedef {{status: number, headers?: import("node:http").IncomingHttpHeaders, body?: Buffer}} Reply */
 
-const BINARY = process.env.PAGES_BINARY ?? new URL("../../target/debug/usher", import.meta.url).pathname;
 const SHOP = new URL("../../examples/shop/shop.mjs", import.meta.url).pathname;
 export const WEBHOOK_SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 

@@ -1,12 +1,13 @@
 //! `usher audit check`: every rule, from the log alone.
 
-use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use clap::Args;
 use serde::Serialize;
+use usher_audit::evidence::Evidence;
 use usher_audit::history::History;
 use usher_audit::judge::Judge;
 use usher_audit::referee::{DoubleBooking, Duplicate, Rule, Totals};
@@ -16,10 +17,9 @@ use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
 use usher_text::terminal;
 
-use super::checkpoints::Published;
 use super::reading::{self, Read};
 use super::screens::{Compared, Screens};
-use super::{BROKEN, Failure, Source};
+use super::{BROKEN, Failure, Source, evidence};
 
 /// So much of what broke is told for each rule.
 const EXAMPLES: usize = 5;
@@ -35,12 +35,10 @@ pub struct Options {
     opening: Option<OpeningId>,
     /// Also fetch the opening's queue and all its seats from the usher at this URL, and compare them with the log
     /// at the same position.
-    #[arg(long, value_name = "URL", requires = "opening")]
+    #[arg(long, value_name = "URL", requires = "opening", conflicts_with = "evidence")]
     views: Option<String>,
-    /// Also compare the log with the heads and checkpoints published in this directory, and with any saved copies
-    /// placed next to them.
-    #[arg(long, value_name = "DIR", conflicts_with = "views")]
-    published: Option<PathBuf>,
+    #[command(flatten)]
+    evidence: evidence::Options,
     /// Also write the findings as JSON; `-` for standard output instead of text.
     #[arg(long, value_name = "FILE")]
     json: Option<PathBuf>,
@@ -55,6 +53,8 @@ struct Findings {
     openings: usize,
     records: u64,
     void: u64,
+    /// Records that belong to the checked openings.
+    events: u64,
     totals: Totals,
     rules: Vec<Finding>,
     /// Showings that share an external id. Only a double booking fails the check.
@@ -62,28 +62,9 @@ struct Findings {
     /// What people are shown, if that was asked for.
     #[serde(skip_serializing_if = "Option::is_none")]
     screens: Option<Compared>,
-    /// What was published of the log, if that was asked for.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    published: Option<Checkpoints>,
-}
-
-/// Checkpoints that others may have kept.
-#[derive(Debug, Serialize)]
-struct Checkpoints {
-    heads: usize,
-    checkpoints: usize,
-    /// Those that are not of these heads, or not signed.
-    differences: Vec<String>,
-}
-
-impl Checkpoints {
-    fn of(folder: &Path, published: &Published) -> Result<Self, Failure> {
-        let keys = Published::keys(folder).map_err(Failure::asked)?;
-        let files = Published::checkpoints(folder).map_err(Failure::asked)?;
-        let differs = |file: &PathBuf| published.verify(file, &keys).err().map(|why| why.to_string());
-        let differences = files.iter().filter_map(differs).collect();
-        Ok(Self { heads: published.heads.len(), checkpoints: files.len(), differences })
-    }
+    #[serde(flatten)]
+    compared: evidence::Compared,
+    evidence: Evidence,
 }
 
 #[derive(Debug, Serialize)]
@@ -111,32 +92,19 @@ fn findings(judge: &Judge) -> Vec<Finding> {
     Rule::ALL.into_iter().map(finding).collect()
 }
 
-/// Reads the log, which must say what was published of it.
-async fn judged(config: &Config, options: &Options, published: Option<&Published>) -> Result<Read, Failure> {
-    let told = published.into_iter().flat_map(|published| published.heads.iter().cloned());
-    let (source, only) = (&options.source, options.opening.as_ref());
-    let mut read = reading::read_with(config, source, only, told, |_| {}).await?;
-    // What was published later is behind the position that was asked for.
-    if source.as_of.is_some() {
-        read.judge.compare_told()
-    } else {
-        read.judge.end()
-    }
-    Ok(read)
-}
-
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
-    let published = options.published.as_deref().map(Published::read).transpose().map_err(Failure::asked)?;
-    let (read, screens) = match (&options.views, &options.opening) {
-        (Some(url), Some(opening)) => compared(config, &options.source, url, opening).await?,
-        _ => (judged(config, &options, published.as_ref()).await?, None),
-    };
-    let published = match (&options.published, &published) {
-        (Some(folder), Some(published)) => Some(Checkpoints::of(folder, published)?),
-        _ => None,
+    let (source, only) = (&options.source, options.opening.as_ref());
+    let (read, screens, compared) = if let (Some(url), Some(opening)) = (&options.views, only) {
+        let (read, screens) = compared(config, source, url, opening).await?;
+        (read, screens, evidence::Compared::default())
+    } else {
+        let (read, compared) = evidence::read(config, source, only, &options.evidence, |_| {}).await?;
+        (read, None, compared)
     };
     let openings = read.judge.openings().count();
-    if let Some(opening) = options.opening.as_ref().filter(|_| openings == 0) {
+    if let Some(opening) =
+        options.opening.as_ref().filter(|_| openings == 0 && read.judge.referee.broken() == 0)
+    {
         return Err(Failure::Asked(format!("{} has no records of opening `{opening}`", read.place)));
     }
     let duplicates = read.judge.referee.duplicates();
@@ -144,17 +112,19 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
         held: read.judge.referee.broken() == 0
             && duplicates.iter().all(|duplicate| duplicate.double_bookings.is_empty())
             && screens.as_ref().is_none_or(|screens| screens.differences.is_empty())
-            && published.as_ref().is_none_or(|published| published.differences.is_empty()),
+            && compared.differences().next().is_none(),
         log: read.place.clone(),
         as_of: as_of(&read),
         openings,
         records: read.judge.records,
         void: read.judge.void,
+        events: read.judge.heads().map(|head| head.seq).sum(),
         totals: read.judge.referee.totals(),
         rules: findings(&read.judge),
         duplicates,
         screens,
-        published,
+        compared,
+        evidence: read.judge.evidence.clone(),
     };
     if !super::write_json(&found, options.json.as_deref())? {
         terminal::say(&text(&found, read.is_cut));
@@ -207,66 +177,93 @@ fn duplicate(Duplicate { external_id, showings, double_bookings }: &Duplicate) -
     text
 }
 
-fn text(found: &Findings, is_cut: bool) -> String {
-    let mut text = match found.held {
-        true => "Every rule held\n".to_owned(),
-        false => "A RULE WAS BROKEN\n".to_owned(),
+/// One check's line, with the first few of its failures.
+fn line(says: &str, failures: u64, examples: &[String]) -> String {
+    let mut text = match failures {
+        0 => format!("  held    {says}\n"),
+        times => format!("  BROKEN  {says} ({})\n", some(times, "violation", "violations")),
     };
-    for finding in &found.rules {
-        text += &match finding.broken {
-            0 => format!("  held    {}\n", finding.says),
-            times => format!("  BROKEN  {} ({})\n", finding.says, some(times, "time", "times")),
-        };
-        for example in &finding.examples {
-            text += &format!("            {example}\n");
+    text.extend(examples.iter().take(EXAMPLES).map(|example| format!("            {example}\n")));
+    text
+}
+
+fn comparison(says: &str, differences: &[String]) -> String {
+    line(says, differences.len() as u64, differences)
+}
+
+fn list(names: &BTreeSet<String>) -> String {
+    Vec::from_iter(names.iter().map(String::as_str)).join(", ")
+}
+
+fn evidence_text(found: &Findings) -> String {
+    let mut text = String::new();
+    if let Some(published) = &found.compared.published {
+        let checkpoints = some(published.checkpoints, "checkpoint", "checkpoints");
+        let mut says = format!("the published heads are signed: {checkpoints}");
+        if !published.origins.is_empty() {
+            says += &format!(" of the log `{}`", list(&published.origins));
+        }
+        if !published.witnesses.is_empty() {
+            says += &format!(", cosigned by {}", list(&published.witnesses));
+        }
+        text += &comparison(&says, &published.differences);
+        if !published.unverified.is_empty() {
+            let names = list(&published.unverified);
+            text += &format!("  note    cosignatures of {names} were not verified: pass --witness-key\n");
+        } else if published.witnesses.is_empty() {
+            text += "  note    no witness cosigned: only copies that others saved show that nothing was signed anew\n";
         }
     }
+    if let Some(checked) = &found.compared.receipts {
+        let says = format!("the log matches the receipts: {} checked", count(checked.receipts));
+        text += &comparison(&says, &checked.differences);
+        if checked.skipped > 0 {
+            let skipped = some(checked.skipped, "receipt is", "receipts are");
+            text += &format!("  note    {skipped} of another opening or after --as-of\n");
+        }
+    }
+    text + &match found.evidence.records {
+        0 => "  note    without --published or --receipts, a rewritten or truncated log cannot be detected\n"
+            .to_owned(),
+        records => format!(
+            "  note    the evidence covers {} of {}; later ones could have been changed or removed\n",
+            count(records),
+            some(found.events, "event", "events")
+        ),
+    }
+}
+
+fn text(found: &Findings, is_cut: bool) -> String {
+    let mut text = if found.held { "Every rule held\n" } else { "A RULE WAS BROKEN\n" }.to_owned();
+    text.extend(found.rules.iter().map(|finding| line(finding.says, finding.broken, &finding.examples)));
     text.extend(found.duplicates.iter().map(duplicate));
     if let Some(screens) = &found.screens {
         let (seats, tickets) =
             (some(screens.seats, "seat", "seats"), some(screens.tickets, "ticket", "tickets"));
-        text += &match screens.differences.len() {
-            0 => format!("  held    the screens show what the log says ({seats}, {tickets}, and the line)\n"),
-            times => {
-                format!("  BROKEN  the screens show what the log says ({})\n", some(times, "time", "times"))
-            }
-        };
-        for difference in screens.differences.iter().take(EXAMPLES) {
-            text += &format!("            {difference}\n");
-        }
+        let says = format!("the screens show what the log says ({seats}, {tickets}, and the queue)");
+        text += &comparison(&says, &screens.differences);
     }
-    if let Some(published) = &found.published {
-        let heads = some(published.heads, "position", "positions");
-        let (kept, broken) = (published.checkpoints, published.differences.len());
-        let says = "the checkpoints are of what was published";
-        text += &match broken {
-            0 => format!("  held    {says} ({} of {heads})\n", some(kept, "checkpoint", "checkpoints")),
-            times => format!("  BROKEN  {says} ({})\n", some(times, "time", "times")),
-        };
-        for difference in &published.differences {
-            text += &format!("            {difference}\n");
-        }
-    }
+    text += &evidence_text(found);
     let Totals { joined, admitted, entered, held, bookings, refunds, .. } = found.totals;
     text += &format!(
-        "  {} and {} that count for nobody, of {} in {}\n",
-        some(found.records - found.void, "record", "records"),
+        "  {} ({} void) of {} in {}\n",
+        some(found.records, "record", "records"),
         count(found.void),
         some(found.openings, "opening", "openings"),
         found.log
     );
     text += &format!(
-        "  {} joined, {} were called, {} came in; {} held, {} booked, {} must go back\n",
+        "  {} joined, {} admitted, {} entered; {} held, {}, {} without a booking\n",
         count(joined),
         count(admitted),
         count(entered),
-        some(held, "seat was", "seats were"),
-        some(bookings, "payment", "payments"),
-        count(refunds)
+        some(held, "seat", "seats"),
+        some(bookings, "booking", "bookings"),
+        some(refunds, "payment", "payments")
     );
     text += &format!("  checked as of {}\n", found.as_of);
     if is_cut {
-        text += "  the file ends within a record: it was cut off there, or is being written\n";
+        text += "  the file ends within a record: it was truncated, or is being written\n";
     }
     text
 }

@@ -21,11 +21,13 @@ use ed25519_dalek::{SigningKey, VerifyingKey};
 use http_body_util::Full;
 use hyper::{Method, Request, StatusCode};
 use secrecy::{ExposeSecret, SecretString};
-use signed_note::{Note, StandardSigner, StandardVerifier, Verifier, VerifierList};
+use signed_note::{Note, NoteError, StandardSigner, StandardVerifier, Verifier, VerifierList};
 use tlog_tiles::{Checkpoint, Hash, HashReader, prove_tree, stored_hashes, tree_hash};
 use usher_audit::published_heads::Head;
 use usher_events::ids::OpeningId;
 use usher_reach::fetch::Fetcher;
+
+use crate::witness_key::WitnessKey;
 
 /// All heads that were published, one a line: the leaves of the tree.
 const HEADS: &str = "heads.jsonl";
@@ -39,7 +41,7 @@ const ANSWERS_WITHIN: Duration = Duration::from_secs(10);
 /// The most of its answer that is read.
 const ANSWER_BYTES: usize = 64 * 1024;
 
-/// Why nothing is published.
+/// Why checkpoints cannot be published or read.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Fault {
     #[error("{0}: {1}")]
@@ -48,6 +50,8 @@ pub(super) enum Fault {
     NoHead(PathBuf, usize, serde_json::Error),
     #[error("{0}: {1}")]
     Checkpoint(PathBuf, String),
+    #[error("{0} has no checkpoint: pass the directory that `usher audit watch --publish` writes")]
+    NoCheckpoint(PathBuf),
     #[error("a checkpoint cannot be signed: {0}")]
     Unsigned(String),
     #[error("the witness at {0}: {1}")]
@@ -78,6 +82,19 @@ impl Tree {
     }
 }
 
+/// A checkpoint that the log's key signed, and that matches the published heads.
+#[derive(Debug)]
+pub(super) struct Signed {
+    /// The log's name.
+    pub(super) origin: String,
+    /// How many heads it covers.
+    pub(super) size: usize,
+    /// The names of the given witnesses that cosigned it.
+    pub(super) witnesses: Vec<String>,
+    /// The names on signatures whose keys were not given.
+    pub(super) unverified: Vec<String>,
+}
+
 /// What was published in a folder.
 #[derive(Debug, Default)]
 pub(super) struct Published {
@@ -106,28 +123,53 @@ impl Published {
         Ok(published)
     }
 
-    /// Refuses a checkpoint that is not of these heads, or that none of `keys` signed.
-    pub(super) fn verify(&self, file: &Path, keys: &str) -> Result<(), Fault> {
-        let wrong = |why: &str| Fault::Checkpoint(file.to_owned(), why.to_owned());
+    fn verify(&self, file: &Path, keys: &str, witnesses: &[WitnessKey]) -> Result<Signed, Fault> {
         let text = fs::read(file).map_err(|error| Fault::File(file.to_owned(), error))?;
-        let note = Note::from_bytes(&text).map_err(|_| wrong("not a checkpoint"))?;
+        self.verify_note(file, &text, keys, witnesses)
+    }
+
+    /// Refuses a checkpoint that is not of these heads, that none of `keys` signed, or that has a forged
+    /// signature of one of the `witnesses`.
+    pub(super) fn verify_note(
+        &self,
+        file: &Path,
+        text: &[u8],
+        keys: &str,
+        witnesses: &[WitnessKey],
+    ) -> Result<Signed, Fault> {
+        let wrong = |why: &str| Fault::Checkpoint(file.to_owned(), why.to_owned());
+        let note = Note::from_bytes(text).map_err(|_| wrong("not a checkpoint"))?;
         let mut known: Vec<Box<dyn Verifier>> = Vec::new();
         for key in keys.lines().filter(|line| !line.trim().is_empty()) {
             let verifier = StandardVerifier::new(key.trim());
             known.push(Box::new(verifier.map_err(|_| wrong("a key published with it is invalid"))?));
         }
         let signed = note.verify(&VerifierList::new(known));
-        signed.map_err(|error| wrong(&format!("none of the keys published with it signed it: {error}")))?;
+        let (_, mut others) = signed
+            .map_err(|error| wrong(&format!("none of the keys published with it signed it: {error}")))?;
+        let mut cosigned = Vec::new();
+        for witness in witnesses {
+            match note.verify(&VerifierList::new(vec![Box::new(witness.clone())])) {
+                Ok(_) => cosigned.push(witness.name().to_owned()),
+                Err(NoteError::UnverifiedNote) => {}
+                Err(_) => return Err(wrong(&format!("the cosignature of {} is invalid", witness.name()))),
+            }
+            others.retain(|other| (other.name(), other.id()) != (witness.name(), witness.key_id()));
+        }
         let told = Checkpoint::from_bytes(note.text()).map_err(|_| wrong("not a checkpoint"))?;
         if told.size() > self.tree.leaves {
             return Err(wrong("it covers more heads than are published"));
         }
         let root = tree_hash(told.size(), &self.tree).map_err(|error| wrong(&error.to_string()))?;
-        if root == *told.hash() {
-            Ok(())
-        } else {
-            Err(wrong("the published heads are not those that were signed"))
+        if root != *told.hash() {
+            return Err(wrong("the published heads are not those that were signed"));
         }
+        Ok(Signed {
+            origin: told.origin().to_owned(),
+            size: usize::try_from(told.size()).unwrap_or(usize::MAX),
+            witnesses: cosigned,
+            unverified: others.iter().map(|other| other.name().to_owned()).collect(),
+        })
     }
 
     /// The checkpoint in `folder` and every other one that somebody kept beside it.
@@ -142,7 +184,7 @@ impl Published {
             }
         }
         found.sort();
-        Ok(found)
+        if found.is_empty() { Err(Fault::NoCheckpoint(folder.to_owned())) } else { Ok(found) }
     }
 
     /// The keys that stand beside the checkpoints.
@@ -197,7 +239,7 @@ impl Publisher {
         let published = Published::read(&folder)?;
         let mut keys = if folder.join(KEYS).exists() { Published::keys(&folder)? } else { String::new() };
         if folder.join(CHECKPOINT).exists() {
-            published.verify(&folder.join(CHECKPOINT), &keys)?;
+            published.verify(&folder.join(CHECKPOINT), &keys, &[])?;
         }
         if !keys.lines().any(|key| key == verifier) {
             keys += &format!("{verifier}\n");
@@ -209,15 +251,9 @@ impl Publisher {
         }
         let witness = witness.map(|url| Ok(Witness { url, fetcher: Fetcher::new()?, knows: 0 })).transpose();
         let witness = witness.map_err(|error: rustls::Error| unsigned(&error.to_string()))?;
-        Ok(Self {
-            folder,
-            origin: name.to_owned(),
-            signer,
-            published,
-            newest,
-            witness,
-            is_unwitnessed: false,
-        })
+        // The witness may be new, or may have been down at the last checkpoint.
+        let is_unwitnessed = witness.is_some() && !newest.is_empty();
+        Ok(Self { folder, origin: name.to_owned(), signer, published, newest, witness, is_unwitnessed })
     }
 
     /// What was published before.

@@ -4,15 +4,18 @@
 
 mod check;
 mod checkpoints;
+mod evidence;
 mod keys;
 mod reading;
 mod receipt;
+mod receipts;
 mod report;
 mod screens;
 pub mod verify_draw;
 mod watch;
 mod what_if;
 mod why;
+mod witness_key;
 
 use std::path::Path;
 use std::process::ExitCode;

@@ -1,6 +1,7 @@
 //! `usher audit watch`: every rule, judged while people buy.
 
 use std::collections::BTreeMap;
+use std::os::unix::fs::MetadataExt;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -9,8 +10,11 @@ use axum::Router;
 use clap::Args;
 use tracing::{error, info, warn};
 use usher_audit::judge::Judge;
+use usher_audit::published_heads::Head;
 use usher_audit::referee::Rule;
 use usher_audit::words::name;
+use usher_backup::inventory;
+use usher_backup::logs::Location;
 use usher_config::Config;
 use usher_http::server::{Gate, Readiness};
 use usher_runtime::listener::Surroundings;
@@ -18,7 +22,7 @@ use usher_runtime::shutdown::Shutdown;
 use usher_runtime::{listener, metrics};
 
 use super::checkpoints::Publisher;
-use super::reading::Opened;
+use super::reading::{self, Opened};
 use super::{BROKEN, Failure, Source, receipt};
 
 /// Whoever is at the log's end looks so often whether there is more.
@@ -68,12 +72,11 @@ impl Publishing {
     }
 
     /// Publishes where the log stands, once all of it is read, if it is time.
-    async fn look(&mut self, judge: &mut Judge) {
+    async fn look(&mut self, judge: &Judge) {
         if Instant::now() < self.next {
             return;
         }
         self.next = Instant::now() + self.every;
-        judge.compare_told();
         let published = self.publisher.publish(judge.heads()).await;
         if let Err(fault) = &published
             && !self.failed
@@ -94,19 +97,17 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     let metrics = metrics::start().map_err(Failure::asked)?;
     let readiness = Readiness::default();
     readiness.set("audit", Err("reading the log from its beginning".to_owned()));
-    let mut opened = Opened::new(config, source, None)?;
     let mut publishing = Publishing::of(config, &options)?;
-    for head in publishing.iter().flat_map(|publishing| publishing.publisher.heads()) {
-        opened.judge.told(head);
-    }
-    info!(log = opened.place, "monitoring all rules");
+    let published = publishing.iter().flat_map(|publishing| publishing.publisher.heads());
+    let mut followed = Followed::open(config, source, published)?;
+    info!(log = followed.opened.place, "monitoring all rules");
     for rule in Rule::ALL {
         metrics::broken(name(&rule), 0);
     }
     let surroundings = Surroundings { readiness: readiness.clone(), gate: Gate::new(true), metrics };
     let openapi = Default::default();
     let serving = listener::serve(config, listener, Router::new(), openapi, surroundings, shutdown);
-    let watching = stop.run_until_cancelled(watch(&mut opened, &mut publishing, &readiness));
+    let watching = stop.run_until_cancelled(watch(&mut followed, &mut publishing, &readiness));
     let (served, watched) = tokio::join!(serving, async {
         let watched = watching.await.unwrap_or(Ok(()));
         stop.cancel();
@@ -114,27 +115,83 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     });
     served.map_err(Failure::asked)?;
     watched?;
-    Ok(if opened.judge.referee.broken() > 0 { BROKEN.into() } else { ExitCode::SUCCESS })
+    Ok(if followed.was_broken { BROKEN.into() } else { ExitCode::SUCCESS })
+}
+
+/// The log that is being followed.
+struct Followed<'a> {
+    config: &'a Config,
+    source: &'a Source,
+    opened: Opened,
+    /// The inode and path of the log's file, unless it is in Kafka.
+    file: Option<(u64, PathBuf)>,
+    /// How many reads in a row found nothing new.
+    idle_reads: u32,
+    /// Violations that were reported, by rule.
+    known: BTreeMap<Rule, u64>,
+    was_broken: bool,
+}
+
+impl<'a> Followed<'a> {
+    /// Starts at the beginning of a log that must contain `heads`.
+    fn open(
+        config: &'a Config,
+        source: &'a Source,
+        heads: impl Iterator<Item = Head>,
+    ) -> Result<Self, Failure> {
+        let file = match reading::place_of(config, source) {
+            Location::Directory(dir) => Some(dir.join(inventory::LOG)),
+            Location::File(file) => Some(file),
+            Location::Kafka(_) => None,
+        };
+        let file = file.and_then(|file| Some((file.metadata().ok()?.ino(), file)));
+        let mut opened = Opened::new(config, source, None)?;
+        heads.for_each(|head| opened.judge.told(head));
+        Ok(Self { config, source, opened, file, idle_reads: 0, known: BTreeMap::new(), was_broken: false })
+    }
+
+    /// Whether the log is now shorter than what was read, or is another file.
+    fn is_replaced(&mut self) -> bool {
+        let (read, all) = self.opened.so_far();
+        match &self.file {
+            Some((inode, file)) => file.metadata().is_ok_and(|now| now.ino() != *inode || now.len() < read),
+            // Kafka's end offsets are fetched anew only by the second idle read.
+            None => self.idle_reads > 1 && all < read,
+        }
+    }
+
+    /// Checks the next records; false if there are none.
+    async fn advance(&mut self) -> Result<bool, Failure> {
+        if self.is_replaced() {
+            warn!("the log was replaced or shortened; checking it again against what was read before");
+            let reopened = Self::open(self.config, self.source, self.opened.judge.heads())?;
+            *self = Self { was_broken: self.was_broken, ..reopened };
+        }
+        let has_more = self.opened.more(None, &mut |_| {}).await?;
+        self.idle_reads = if has_more { 0 } else { self.idle_reads.saturating_add(1) };
+        if !has_more {
+            // Every head is older than the start of this read, so one that was not reached is missing.
+            self.opened.judge.end();
+        }
+        self.was_broken |= self.opened.judge.referee.broken() > 0;
+        let (read, all) = self.opened.so_far();
+        metrics::unchecked(all.saturating_sub(read));
+        tell(&self.opened, &mut self.known);
+        Ok(has_more)
+    }
 }
 
 /// Goes on for as long as records can be judged.
 async fn watch(
-    opened: &mut Opened,
+    followed: &mut Followed<'_>,
     publishing: &mut Option<Publishing>,
     readiness: &Readiness,
 ) -> Result<(), Failure> {
-    let (mut known, mut is_away): (BTreeMap<Rule, u64>, bool) = (BTreeMap::new(), false);
+    let mut is_away = false;
     loop {
-        match opened.more(None, &mut |_| {}).await {
-            Ok(true) => {}
-            Ok(false) => {
-                readiness.set("audit", Ok(()));
-                if let Some(publishing) = publishing {
-                    publishing.look(&mut opened.judge).await;
-                }
-                tokio::time::sleep(LOOKS_EVERY).await;
-            }
-            Err(Failure::Log(why)) if opened.may_come_back() => {
+        let has_more = match followed.advance().await {
+            Ok(has_more) => has_more,
+            Err(Failure::Log(why)) if followed.opened.may_come_back() => {
                 if !std::mem::replace(&mut is_away, true) {
                     warn!(why, "failed to read the log; retrying");
                 }
@@ -144,13 +201,17 @@ async fn watch(
             }
             // What comes after it cannot be judged.
             Err(failure) => return Err(failure),
-        }
+        };
         if std::mem::take(&mut is_away) {
             info!("the log is readable again");
         }
-        let (read, all) = opened.so_far();
-        metrics::unchecked(all.saturating_sub(read));
-        tell(opened, &mut known);
+        if !has_more {
+            readiness.set("audit", Ok(()));
+            if let Some(publishing) = publishing {
+                publishing.look(&followed.opened.judge).await;
+            }
+            tokio::time::sleep(LOOKS_EVERY).await;
+        }
     }
 }
 

@@ -21,7 +21,7 @@ fn publisher(folder: &Path, key: &SecretString, witness: Option<String>) -> Resu
 }
 
 fn verified(folder: &Path) -> Result<(), Fault> {
-    Published::read(folder)?.verify(&folder.join(CHECKPOINT), &Published::keys(folder)?)
+    Published::read(folder)?.verify(&folder.join(CHECKPOINT), &Published::keys(folder)?, &[]).map(drop)
 }
 
 #[tokio::test]
@@ -40,7 +40,7 @@ async fn a_checkpoint_is_of_all_heads_so_far_and_earlier_ones_stay_true() {
     let kept = Published::checkpoints(folder.path()).unwrap();
     assert_eq!(kept.len(), 2);
     for checkpoint in kept {
-        published.verify(&checkpoint, &keys).unwrap();
+        published.verify(&checkpoint, &keys, &[]).unwrap();
     }
 }
 
@@ -114,6 +114,7 @@ async fn a_witness_signs_each_checkpoint_that_goes_on_from_the_last() {
     }
     // Who begins again learns from the witness what it knows.
     let mut publishing = publisher(folder.path(), &key, Some(url.clone())).unwrap();
+    assert!(publishing.publish([head("a", 3)].into_iter()).await.unwrap(), "it asks although nothing is new");
     publishing.publish([head("b", 1), head("c", 1)].into_iter()).await.unwrap();
     assert_eq!((signatures(), knows.lock().unwrap().0), (2, 5));
     // Another log under the same name gets no signature.

@@ -1,0 +1,226 @@
+//! Compares a log with what outsiders kept of it: published checkpoints, and visitors' receipts.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+use serde::Serialize;
+use signed_note::Verifier;
+use usher_audit::evidence::Evidence;
+use usher_audit::judge::Seen;
+use usher_audit::published_heads::Head;
+use usher_config::Config;
+use usher_events::ids::OpeningId;
+
+use super::checkpoints::Published;
+use super::reading::{self, Read};
+use super::receipts::Receipts;
+use super::witness_key::WitnessKey;
+use super::{Failure, Source};
+
+#[derive(Debug, Default, Args)]
+#[group(id = "evidence")]
+pub(super) struct Options {
+    /// Compare the log with the checkpoints published in this directory, and with any saved copies placed next to
+    /// them.
+    #[arg(long, value_name = "DIR")]
+    published: Option<PathBuf>,
+    /// Require this witness's cosignature on a checkpoint. Get the key from the witness, not from the organiser.
+    /// May be repeated.
+    #[arg(long, value_name = "NAME+ID+KEY", requires = "published")]
+    witness_key: Vec<WitnessKey>,
+    /// Compare the log with the visitors' receipts in this file, one per line.
+    #[arg(long, value_name = "FILE")]
+    receipts: Option<PathBuf>,
+    /// File with the keys published at `/.well-known/usher-receipts.json`. Defaults to the configured keys, or
+    /// those stored with the log.
+    #[arg(long, value_name = "FILE", requires = "receipts")]
+    keys: Option<PathBuf>,
+    /// Whether only the openings that the evidence covers are of interest.
+    #[arg(skip)]
+    is_focused: bool,
+}
+
+impl Options {
+    pub(super) fn of_receipts(receipts: PathBuf, keys: Option<PathBuf>) -> Self {
+        Self { receipts: Some(receipts), keys, is_focused: true, ..Self::default() }
+    }
+}
+
+/// The checkpoints in a directory.
+#[derive(Debug, Default, Serialize)]
+pub(super) struct Checkpoints {
+    pub(super) heads: usize,
+    pub(super) checkpoints: usize,
+    /// The log's names in them, which witnesses keep apart.
+    pub(super) origins: BTreeSet<String>,
+    /// Witnesses whose cosignatures were verified.
+    pub(super) witnesses: BTreeSet<String>,
+    /// Names on signatures whose keys were not given.
+    pub(super) unverified: BTreeSet<String>,
+    /// Checkpoints that do not match the heads, or lack a valid signature.
+    pub(super) differences: Vec<String>,
+    /// How many of the first heads the log's key and all given witnesses signed.
+    #[serde(skip)]
+    signed: usize,
+}
+
+impl Checkpoints {
+    fn read(folder: &Path, witnesses: &[WitnessKey]) -> Result<(Self, Vec<Head>), Failure> {
+        let files = Published::checkpoints(folder).map_err(Failure::asked)?;
+        let keys = Published::keys(folder).map_err(Failure::asked)?;
+        // `watch` writes heads before the checkpoint that covers them, so they are read after it.
+        let notes: Vec<_> = files.iter().map(|file| (file, std::fs::read(file))).collect();
+        let published = Published::read(folder).map_err(Failure::asked)?;
+        let mut found = Self { heads: published.heads.len(), checkpoints: files.len(), ..Self::default() };
+        let mut signed = Vec::new();
+        for (file, note) in notes {
+            let note = note.map_err(|error| Failure::Asked(format!("{}: {error}", file.display())))?;
+            match published.verify_note(file, &note, &keys, witnesses) {
+                Ok(checkpoint) => signed.push(checkpoint),
+                Err(why) => found.differences.push(why.to_string()),
+            }
+        }
+        found.signed = signed.iter().map(|checkpoint| checkpoint.size).max().unwrap_or(0);
+        for name in witnesses.iter().map(Verifier::name) {
+            let cosigned =
+                signed.iter().filter(|checkpoint| checkpoint.witnesses.iter().any(|it| it == name));
+            match cosigned.map(|checkpoint| checkpoint.size).max() {
+                Some(size) => found.signed = found.signed.min(size),
+                None => found.differences.push(format!("no checkpoint is cosigned with the key of {name}")),
+            }
+        }
+        for checkpoint in signed {
+            found.origins.insert(checkpoint.origin);
+            found.witnesses.extend(checkpoint.witnesses);
+            found.unverified.extend(checkpoint.unverified);
+        }
+        Ok((found, published.heads))
+    }
+}
+
+/// The receipts in a file.
+#[derive(Debug, Default, Serialize)]
+pub(super) struct CheckedReceipts {
+    pub(super) receipts: usize,
+    /// Receipts of other openings, or of positions after `--as-of`.
+    pub(super) skipped: usize,
+    pub(super) differences: Vec<String>,
+}
+
+/// The result for each kind of evidence that was given.
+#[derive(Debug, Default, Serialize)]
+pub(super) struct Compared {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) published: Option<Checkpoints>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) receipts: Option<CheckedReceipts>,
+}
+
+impl Compared {
+    pub(super) fn differences(&self) -> impl Iterator<Item = &String> {
+        let checkpoints = self.published.iter().flat_map(|it| &it.differences);
+        checkpoints.chain(self.receipts.iter().flat_map(|it| &it.differences))
+    }
+}
+
+/// Reads and checks the log, and compares it with the evidence. Evidence that covers none of it is refused.
+pub(super) async fn read(
+    config: &Config,
+    source: &Source,
+    only: Option<&OpeningId>,
+    options: &Options,
+    mut each: impl FnMut(&Seen<'_>),
+) -> Result<(Read, Compared), Failure> {
+    let applies = |head: &Head| {
+        only.is_none_or(|only| *only == head.opening)
+            && source.as_of.as_ref().is_none_or(|as_of| head.position <= as_of.position(head.partition))
+    };
+    let covers_nothing = |path: &Path| {
+        let of = only.map(|opening| format!(" of opening `{opening}`")).unwrap_or_default();
+        let before = source.as_of.as_ref().map(|as_of| format!(" before {as_of}")).unwrap_or_default();
+        Failure::Asked(format!("{} covers no record{of}{before}, so it proves nothing", path.display()))
+    };
+    let (mut heads, mut signed, mut compared) = (Vec::new(), Vec::new(), Compared::default());
+    if let Some(folder) = &options.published {
+        let (checkpoints, published) = Checkpoints::read(folder, &options.witness_key)?;
+        signed.extend(published[..checkpoints.signed].iter().filter(|head| applies(head)).cloned());
+        if signed.is_empty() && checkpoints.differences.is_empty() {
+            return Err(covers_nothing(folder));
+        }
+        heads.extend(published.into_iter().filter(applies));
+        compared.published = Some(checkpoints);
+    }
+    let mut receipts = Receipts::default();
+    if let Some(file) = &options.receipts {
+        receipts = Receipts::load(config, source, file, options.keys.as_deref(), applies).await?;
+        if receipts.heads().next().is_none() {
+            return Err(covers_nothing(file));
+        }
+        heads.extend(receipts.heads());
+        signed.extend(receipts.heads());
+    }
+    let mut covered: BTreeMap<OpeningId, u64> = BTreeMap::new();
+    for head in signed {
+        let records = covered.entry(head.opening).or_default();
+        *records = head.seq.max(*records);
+    }
+    // A single opening needs only its partition.
+    let only = only.or_else(|| covered.keys().next().filter(|_| options.is_focused && covered.len() == 1));
+    let mut read = reading::read_with(config, source, only, heads, |seen| {
+        receipts.see(seen);
+        each(seen);
+    })
+    .await?;
+    read.judge.end();
+    compared.receipts = options.receipts.as_ref().map(|_| receipts.result(&read.judge.referee));
+    let published = compared.published.as_ref();
+    read.judge.evidence = Evidence {
+        checkpoints: published.map_or(0, |it| it.checkpoints),
+        witnesses: published.iter().flat_map(|it| it.witnesses.iter().cloned()).collect(),
+        receipts: compared.receipts.as_ref().map_or(0, |it| it.receipts),
+        records: covered.values().sum(),
+    };
+    Ok((read, compared))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    // Published by `usher audit watch`, and cosigned by litewitness 0.6.1.
+    const HEADS: &str = r#"{"opening":"concert","partition":12,"position":2,"seq":1,"chain":"a53c11e8a4c19d248bbebe04e862b5a992bacd1a5eb60b7f23c9c1e8123a626b"}
+"#;
+    const KEYS: &str = "usher+2485bb97+AQPzOn5lHILgd9QJ0pJzMVAGBpkrrwcmxGLsaXFlwB3R";
+    const CHECKPOINT: &str = "usher
+1
+SnIST2P6JQC3MdlUb5YplxuHpEYX/8kLzMiOrZ/6iWM=
+
+— usher JIW7l947rST7DNq9od30tvTS5niQofu8dqzUvRZNoyqvbzXGcJYquNuSgcztWqLVTMhCf62egoYfnbTdwaJ0h6Zn1Ac=
+— witness.example maHNBwAAAABrL1LapKt9GyxiHjNyI7M7HVo50vTQKAv8X8c57kjXV81zaQ5gtZHtLBvCTt+1IQfSCO0cHdYhtaqgS+MyBFvDxcK8DA==
+";
+    const WITNESS: &str = "witness.example+99a1cd07+BBYyxJn4p8Bcte1nj3miybePKpLGSyQWqV5JGDjvcO4U";
+
+    fn read(checkpoint: &str, witnesses: &[&str]) -> Checkpoints {
+        let folder = tempfile::tempdir().unwrap();
+        for (name, text) in [("heads.jsonl", HEADS), ("keys", KEYS), ("checkpoint", checkpoint)] {
+            std::fs::write(folder.path().join(name), text).unwrap();
+        }
+        let witnesses: Vec<WitnessKey> = witnesses.iter().map(|key| key.parse().unwrap()).collect();
+        Checkpoints::read(folder.path(), &witnesses).unwrap().0
+    }
+
+    #[test]
+    fn a_cosignature_counts_only_if_the_witnesss_own_key_verifies_it() {
+        let name = BTreeSet::from(["witness.example".to_owned()]);
+        let verified = read(CHECKPOINT, &[WITNESS]);
+        assert_eq!((verified.signed, &verified.witnesses, verified.differences), (1, &name, vec![]));
+        let unchecked = read(CHECKPOINT, &[]);
+        assert_eq!((unchecked.witnesses, unchecked.unverified), (BTreeSet::new(), name));
+        let backdated = read(&CHECKPOINT.replace("AAABrL1La", "AAABrL1Ka"), &[WITNESS]);
+        assert!(backdated.differences[0].ends_with("the cosignature of witness.example is invalid"));
+        let stripped = read(CHECKPOINT.split("— witness").next().unwrap(), &[WITNESS]);
+        assert_eq!(stripped.differences, ["no checkpoint is cosigned with the key of witness.example"]);
+        assert!(WITNESS.replace("witness", "other").parse::<WitnessKey>().is_err());
+    }
+}

@@ -1,0 +1,137 @@
+//! Visitors' receipts, each compared with the log at its position.
+
+use std::collections::{BTreeMap, HashSet};
+use std::path::Path;
+
+use usher_audit::history::History;
+use usher_audit::judge::Seen;
+use usher_audit::published_heads::Head;
+use usher_audit::referee::{Referee, Rule};
+use usher_audit::words::{count, name};
+use usher_config::Config;
+use usher_events::event::TicketState;
+use usher_events::ids::OpeningId;
+use usher_http::receipt::Receipt;
+use usher_log::record::Offset;
+use usher_text::text_file;
+
+use super::evidence::CheckedReceipts;
+use super::receipt::known_keys;
+use super::{Failure, Source};
+
+#[derive(Default)]
+pub(super) struct Receipts {
+    openings: BTreeMap<OpeningId, OpeningReceipts>,
+    skipped: usize,
+}
+
+#[derive(Default)]
+struct OpeningReceipts {
+    history: History,
+    /// In the order of the log.
+    receipts: Vec<(Head, Receipt)>,
+    /// For those that the log has reached: how each differs from it.
+    differences: Vec<Option<String>>,
+}
+
+impl Receipts {
+    /// Verifies the signatures of all receipts in `file`, and keeps those whose head `applies`.
+    pub(super) async fn load(
+        config: &Config,
+        source: &Source,
+        file: &Path,
+        keys: Option<&Path>,
+        applies: impl Fn(&Head) -> bool,
+    ) -> Result<Self, Failure> {
+        let keys =
+            match keys {
+                Some(keys) => serde_json::from_str(&text_file::read(keys).map_err(Failure::Asked)?).map_err(
+                    |error| Failure::Asked(format!("{}: not a valid key set: {error}", keys.display())),
+                )?,
+                None => serde_json::from_slice(&known_keys(config, source).await?.published())
+                    .map_err(Failure::asked)?,
+            };
+        let (text, mut loaded) = (text_file::read(file).map_err(Failure::Asked)?, Self::default());
+        // A repeated receipt is no further evidence.
+        let mut lines = HashSet::new();
+        for (line, text) in (1..).zip(text.lines().map(str::trim)) {
+            if text.is_empty() || !lines.insert(text) {
+                continue;
+            }
+            let receipt = Receipt::read(text, &keys)
+                .map_err(|why| Failure::Asked(format!("{}, line {line}: {why}", file.display())))?;
+            let head = receipt.as_of.positions().first().map(|&(partition, position)| Head {
+                opening: receipt.opening.clone(),
+                partition,
+                position,
+                seq: receipt.seq,
+                chain: receipt.chain,
+            });
+            match head.filter(&applies) {
+                Some(head) => {
+                    loaded.openings.entry(head.opening.clone()).or_default().receipts.push((head, receipt))
+                }
+                None => loaded.skipped += 1,
+            }
+        }
+        if lines.is_empty() {
+            return Err(Failure::Asked(format!("{}: there is no receipt in it", file.display())));
+        }
+        loaded.openings.values_mut().for_each(|it| it.receipts.sort_by_key(|(head, _)| head.position));
+        Ok(loaded)
+    }
+
+    pub(super) fn heads(&self) -> impl Iterator<Item = Head> {
+        self.openings.values().flat_map(|it| &it.receipts).map(|(head, _)| head.clone())
+    }
+
+    pub(super) fn see(&mut self, seen: &Seen<'_>) {
+        let Seen::Counted(counted) = seen else { return };
+        let Some(opening) = self.openings.get_mut(counted.opening) else { return };
+        opening.reach(counted.stored.offset);
+        if opening.differences.len() < opening.receipts.len() {
+            opening.history.see(counted);
+        }
+    }
+
+    /// After the log's last record. A broken chain before a receipt outweighs any other difference.
+    pub(super) fn result(self, referee: &Referee) -> CheckedReceipts {
+        let changes: Vec<_> =
+            referee.violations().iter().filter(|it| it.broken.rule() == Rule::Unchanged).collect();
+        let mut checked = CheckedReceipts { receipts: 0, skipped: self.skipped, differences: Vec::new() };
+        for (id, mut opening) in self.openings {
+            opening.reach(Offset::MAX);
+            checked.receipts += opening.receipts.len();
+            for ((head, receipt), difference) in opening.receipts.iter().zip(opening.differences) {
+                let change = changes.iter().find(|it| it.opening == id && it.offset <= head.position);
+                let why = change.map(|it| it.broken.to_string()).or(difference);
+                checked
+                    .differences
+                    .extend(why.map(|why| format!("ticket {} in `{id}`: {why}", receipt.ticket)));
+            }
+        }
+        checked
+    }
+}
+
+impl OpeningReceipts {
+    /// Compares the receipts up to `position`, when the history has exactly the records before it.
+    fn reach(&mut self, position: Offset) {
+        let due =
+            self.receipts[self.differences.len()..].iter().take_while(|(head, _)| head.position <= position);
+        self.differences.extend(due.map(|(_, receipt)| difference(receipt, &self.history)));
+    }
+}
+
+fn difference(receipt: &Receipt, history: &History) -> Option<String> {
+    let Some(visitor) = history.find(&receipt.ticket).map(|at| &history.visitors[at as usize]) else {
+        return Some("it had not joined according to the log".to_owned());
+    };
+    if let Some(number) = receipt.number.filter(|number| *number != visitor.number) {
+        return Some(format!("the receipt says number {}, the log {}", count(number), count(visitor.number)));
+    }
+    // A ticket whose place went to another device has left.
+    let state = if visitor.ticket == receipt.ticket { visitor.state } else { TicketState::Left };
+    (state != receipt.state)
+        .then(|| format!("the receipt says `{}`, the log `{}`", name(&receipt.state), name(&state)))
+}
