@@ -65,7 +65,7 @@ async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
         "{said}"
     );
     let (code, said) = audit(dir.path(), &format!("why --opening audited --ticket {}", third.ticket)).await;
-    assert!(code == 0 && said.contains("Came in to choose seats"), "{said}");
+    assert!(code == 0 && said.contains("Entered seat selection"), "{said}");
     let (code, said) = audit(dir.path(), "why --opening audited --seat S1").await;
     assert!(code == 0 && said.contains("had 1 holder"), "{said}");
     let (code, said) = audit(dir.path(), "why --opening another --seat S1").await;

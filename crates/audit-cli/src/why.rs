@@ -2,13 +2,20 @@
 
 use std::process::ExitCode;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 use usher_audit::why::Explainer;
+use usher_audit::words::Language;
 use usher_config::Config;
 use usher_events::ids::Ticket;
 use usher_text::terminal;
 
 use super::{Failure, OfOpening, reading};
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum Lang {
+    En,
+    Ko,
+}
 
 #[derive(Debug, Args)]
 pub struct Options {
@@ -20,6 +27,9 @@ pub struct Options {
     /// and the date to the day of the opening.
     #[arg(long, value_name = "TIME", requires = "seat")]
     at: Option<String>,
+    /// Output language.
+    #[arg(long, value_enum, default_value = "en")]
+    lang: Lang,
 }
 
 #[derive(Debug, Args)]
@@ -37,15 +47,20 @@ struct What {
 }
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
-    let Options { of, what, at } = options;
+    let Options { of, what, at, lang } = options;
+    let language = match lang {
+        Lang::En => Language::English,
+        Lang::Ko => Language::Korean,
+    };
     let (history, _) = reading::history(config, &of).await?;
     let clock = &of.time_zone;
     let at = at.map(|at| clock.read(&at, history.began_at())).transpose().map_err(Failure::Asked)?;
-    let explainer = Explainer { history: &history, clock };
+    let explainer = Explainer { history: &history, clock }.in_language(language);
     let story = match (&what.ticket, &what.seat, &what.booking) {
         (Some(ticket), ..) => explainer.ticket(ticket),
         (_, Some(seat), _) => explainer.seat(seat, at),
         (.., booking) => explainer.booking(booking.as_deref().unwrap_or_default()),
     };
-    Ok(terminal::say(&story.map_err(Failure::asked)?.text(clock, history.partition)))
+    let story = story.map_err(|unknown| Failure::asked(unknown.text(language)))?;
+    Ok(terminal::say(&story.text(clock, history.partition)))
 }

@@ -1,9 +1,13 @@
 //! All that happened in one opening, by visitor, by hold and by payment: what
 //! stories, reports, tables and comparisons are made from.
 
+mod exceptions;
+mod hold_log;
+mod outages;
 mod prices;
 mod sales;
 mod seats;
+mod showings;
 mod stock;
 mod then;
 
@@ -25,6 +29,8 @@ use crate::draw;
 use crate::halls::Halls;
 use crate::judge::Counted;
 
+pub(crate) use exceptions::Exception;
+pub(crate) use hold_log::{HoldChange, HoldRecord};
 pub use prices::{Sums, add, sums};
 pub use sales::{Booking, Cancelled, End, Hold, Later, Owed, Refund, Sales, Span, Stay};
 pub use seats::{Holder, Lost};
@@ -125,7 +131,8 @@ pub struct History {
     pub sales: Sales,
     /// What was refused, counted about once a minute.
     pub refusals: Vec<(Moment, RefusalsCounted)>,
-    /// From the last event before another writer took over to the first one after it.
+    /// Changes of writer while visitors were being admitted, choosing or paying. The log does not say when the
+    /// former writer stopped, so each is the longest time for which it can have been down.
     pub outages: Vec<(Timestamp, Timestamp)>,
     /// How many records count; the first one and the last one with their chain values.
     pub records: u64,
@@ -133,9 +140,16 @@ pub struct History {
     pub last: (Moment, Hash),
     /// Joins under a limit per source that had neither a claim nor a source.
     pub joins_without_source: u64,
+    /// The actor, where staff, a shop or the gate ended a visit.
+    pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     limits_sources: bool,
     changes: stock::Changes,
-    is_taken_over: bool,
+    takeover: Option<outages::Takeover>,
+    hold_log: Vec<HoldRecord>,
+    /// The first place of each person with a claim.
+    subjects: HashMap<Hash, u32>,
+    /// For each place with a claim, the first place of the same person.
+    persons: HashMap<u32, u32>,
     places: HashMap<Ticket, u32>,
     /// Whom the draw is about.
     cohort: Vec<Ticket>,
@@ -151,8 +165,8 @@ impl History {
             (self.opening, self.partition) = (Some(counted.opening.clone()), counted.partition);
             self.first = (when, headers.chain);
         }
-        if std::mem::take(&mut self.is_taken_over) {
-            self.outages.push((self.last.0.at, when.at));
+        if let Some(takeover) = self.takeover.take() {
+            self.note_outage(takeover, event);
         }
         self.records += 1;
         self.last = (when, headers.chain);
@@ -174,6 +188,7 @@ impl History {
         for entry in &entries {
             let visitor = entry.ticket.and_then(|ticket| self.find(&ticket));
             self.sales.see((when, event.kind(), &headers.actor), entry, &self.halls, visitor);
+            self.log_hold(when, &headers.actor, entry);
         }
         let is_act = entries.first().is_some_and(|entry| match entry.cause {
             Cause::Blocked(_) | Cause::Unblocked => !matches!(**event, Event::HouseSeatsReleased(_)),
@@ -185,11 +200,6 @@ impl History {
         if is_act || matches!(**event, Event::SeatsBlocked(_)) {
             self.act(when, &headers.actor, event);
         }
-    }
-
-    /// A new writer took over.
-    pub fn taken_over(&mut self) {
-        self.is_taken_over = self.records > 0;
     }
 
     fn act(&mut self, when: Moment, actor: &str, event: &Arc<Event>) {
@@ -210,6 +220,9 @@ impl History {
                 let is_unknown = joined.source.is_none() && joined.subject.is_none();
                 self.joins_without_source += u64::from(self.limits_sources && is_unknown);
                 self.places.insert(ticket, visitor);
+                if let Some(subject) = joined.subject {
+                    self.persons.insert(visitor, *self.subjects.entry(subject).or_insert(visitor));
+                }
                 self.visitors.push(Visitor { ticket, number, joined: when, state });
                 self.steps.push(Step { visitor, when, how: How::Joined, became: state, until: None });
             }
@@ -268,6 +281,9 @@ impl History {
             Event::VisitorLeft(left) => self.step(when, &left.ticket, How::Left, left.state, None),
             Event::VisitsEnded(ended) => {
                 let how = if actor.starts_with("timer:") { How::TimeUp } else { How::WentOut };
+                if how == How::WentOut && !actor.starts_with("visitor:") {
+                    self.visits_ended_by.insert(when.offset, actor.into());
+                }
                 ended.visits.iter().for_each(|visit| self.step(when, &visit.ticket, how, visit.state, None));
             }
             Event::BookingConfirmed(booked) if booked.visit_ended => {
@@ -361,6 +377,11 @@ impl History {
     /// When the sale has to be over.
     pub fn closes_at(&self) -> Timestamp {
         self.times().1
+    }
+
+    /// When the sale was closed.
+    pub(crate) fn closed(&self) -> Option<Moment> {
+        self.acts.iter().find(|act| matches!(*act.event, Event::OpeningClosed(_))).map(|act| act.when)
     }
 
     /// When the first could be called.

@@ -1,16 +1,21 @@
-//! Why somebody got what they got, in sentences that each name their event.
+//! Explains the outcome of a ticket, a seat or a payment, in statements that each cite their event.
 
+mod availability;
 mod booking;
+mod hold;
 mod line;
 mod seat;
+mod wait;
 
 use std::fmt;
 
-use usher_events::ids::Ticket;
+use usher_events::ids::{ActedBy, Ticket};
 use usher_events::time::Timestamp;
 
-use crate::history::{History, Moment};
-use crate::words::Clock;
+use crate::halls::Hall;
+use crate::history::{Act, History, Moment};
+use crate::messages::say;
+use crate::words::{Clock, Language};
 
 #[allow(deprecated)]
 pub use crate::deprecated::{Teller, Told};
@@ -34,48 +39,149 @@ pub struct Story {
 
 /// Why there is no story.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.text(Language::English))]
 pub enum Unknown {
-    #[error("nobody joined this opening with the ticket {0}")]
     Ticket(Ticket),
-    #[error("no showing has a seat `{0}`: try SHOWING/SEAT, as `{1}`")]
+    /// The name, and an example of a valid one.
     Seat(String, String),
-    #[error("`{0}` may be each of these: {1}")]
+    /// The name, and the seats that it matches.
     Ambiguous(String, String),
-    #[error("no booking has the reference, the id or the payment `{0}`")]
     Booking(String),
 }
 
-/// Tells stories of one opening.
+impl Unknown {
+    /// The error message in a language.
+    pub fn text(&self, language: Language) -> String {
+        match self.clone() {
+            Self::Ticket(ticket) => say!(language, "why-unknown-ticket", ticket = ticket.to_string()),
+            Self::Seat(name, example) => say!(language, "why-unknown-seat", name = name, example = example),
+            Self::Ambiguous(name, seats) => say!(language, "why-ambiguous-seat", name = name, seats = seats),
+            Self::Booking(name) => say!(language, "why-unknown-booking", name = name),
+        }
+    }
+}
+
+/// Explains the outcomes of one opening in English.
 #[derive(Debug, Clone, Copy)]
 pub struct Explainer<'a> {
     pub history: &'a History,
     pub clock: &'a Clock,
 }
 
-impl Explainer<'_> {
-    fn told(&self, when: Moment, event: &'static str, says: String) -> Statement {
-        Statement { when, event, says }
+impl<'a> Explainer<'a> {
+    /// The same explanations in a chosen language.
+    pub fn in_language(&self, language: Language) -> Narrator<'a> {
+        Narrator { history: self.history, clock: self.clock, language }
     }
 
-    /// How somebody is named: by their number, where they have one.
+    /// See [`Narrator::ticket`].
+    pub fn ticket(&self, ticket: &Ticket) -> Result<Story, Unknown> {
+        self.in_language(Language::English).ticket(ticket)
+    }
+
+    /// See [`Narrator::seat`].
+    pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Story, Unknown> {
+        self.in_language(Language::English).seat(name, at)
+    }
+
+    /// See [`Narrator::booking`].
+    pub fn booking(&self, name: &str) -> Result<Story, Unknown> {
+        self.in_language(Language::English).booking(name)
+    }
+}
+
+/// An [`Explainer`] with a language.
+#[derive(Debug, Clone, Copy)]
+pub struct Narrator<'a> {
+    history: &'a History,
+    clock: &'a Clock,
+    language: Language,
+}
+
+impl Narrator<'_> {
+    fn opening(&self) -> &str {
+        self.history.opening.as_ref().map_or("", |opening| opening.as_str())
+    }
+
+    /// Visitors are named by their number, where they have one. Holds without a visitor are the box office's.
     fn visitor(&self, visitor: Option<u32>) -> String {
         let Some(visitor) = visitor.and_then(|at| self.history.visitors.get(at as usize)) else {
-            return "the house".to_owned();
+            return say!(self.language, "why-box-office");
         };
         match visitor.number {
-            0 => format!("ticket {}...", &visitor.ticket.to_string()[..8]),
-            number => format!("number {}", crate::words::count(number)),
+            0 => say!(self.language, "why-unnumbered", ticket = visitor.ticket.to_string()[..8].to_owned()),
+            number => say!(self.language, "why-numbered", number = number),
         }
     }
 
-    fn seats(&self, showing: u32, seats: &[u32]) -> String {
-        let place = self.history.halls.shown(showing).map_or("", |shown| shown.showing.showing.as_str());
-        format!("{} ({place})", self.history.halls.called(showing, seats))
+    /// Who an actor header names.
+    fn actor(&self, actor: &str) -> String {
+        let ActedBy { kind, name, .. } = ActedBy::read(actor);
+        match kind {
+            "merchant" => say!(self.language, "why-merchant", name = name),
+            "operator" => say!(self.language, "why-operator", name = name),
+            "timer" => say!(self.language, "why-system"),
+            _ => say!(self.language, "why-visitor"),
+        }
     }
 
-    fn time(&self, at: Timestamp) -> String {
-        self.clock.time(at)
+    /// Adds the reason that the actor gave, if any.
+    fn with_reason(&self, says: String, actor: &str) -> String {
+        let reason =
+            ActedBy::read(actor).reason.map(|reason| say!(self.language, "why-reason", reason = reason));
+        sentences([Some(says), reason])
     }
+
+    fn act_at(&self, when: Moment) -> Option<&Act> {
+        self.history.acts.iter().find(|act| act.when == when)
+    }
+
+    fn seats(&self, showing: u32, seats: &[u32]) -> String {
+        self.history
+            .halls
+            .shown(showing)
+            .map(|shown| self.seats_in(&shown.hall, showing, seats))
+            .unwrap_or_default()
+    }
+
+    fn seats_in(&self, hall: &Hall, showing: u32, seats: &[u32]) -> String {
+        let showing = self.history.halls.shown(showing).map_or("", |shown| shown.showing.showing.as_str());
+        let labels: Vec<&str> =
+            seats.iter().filter_map(|seat| hall.labels().get(*seat as usize)).map(|it| &**it).collect();
+        format!("{} ({showing})", labels.join(" "))
+    }
+
+    /// A time, with its date unless that is the date of `near`.
+    fn time(&self, at: Timestamp, near: Timestamp) -> String {
+        self.dated(self.clock.time(at), at, near)
+    }
+
+    fn dated(&self, time: String, at: Timestamp, near: Timestamp) -> String {
+        let day = self.clock.day(at);
+        if day == self.clock.day(near) { time } else { format!("{day} {time}") }
+    }
+
+    /// Staff actions can be milliseconds apart, which must not read as "0 s".
+    fn duration(&self, ms: i64) -> String {
+        if ms < 1_000 {
+            say!(self.language, "why-milliseconds", ms = ms.max(0))
+        } else {
+            self.language.lasting(ms)
+        }
+    }
+}
+
+fn statement(when: Moment, event: &'static str, says: String) -> Statement {
+    Statement { when, event, says: sentences([Some(says)]) }
+}
+
+/// Joins sentences. Each gets a capital, because it may begin with a name such as "number 4".
+fn sentences(parts: impl IntoIterator<Item = Option<String>>) -> String {
+    let capital = |text: String| {
+        let mut letters = text.chars();
+        letters.next().map(|first| first.to_uppercase().chain(letters).collect::<String>())
+    };
+    parts.into_iter().flatten().filter_map(capital).collect::<Vec<_>>().join(" ")
 }
 
 impl Story {

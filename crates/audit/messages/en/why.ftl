@@ -1,1 +1,181 @@
 # `usher audit why`.
+
+## Errors
+
+why-unknown-ticket = nobody joined this opening with ticket { $ticket }
+why-unknown-seat = no showing has a seat `{ $name }`: use SHOWING/SEAT, such as `{ $example }`
+why-ambiguous-seat = `{ $name }` matches several seats: { $seats }
+why-unknown-booking = no booking has the reference, id or payment reference `{ $name }`
+
+## Names, used as $who and $actor
+
+why-box-office = the box office
+why-unnumbered = ticket { $ticket }...
+why-numbered = number { $number }
+why-merchant = shop `{ $name }`
+why-operator = operator `{ $name }`
+why-system = the server
+why-visitor = the visitor
+
+## Shared
+
+why-reason = Reason: “{ $reason }”.
+why-milliseconds = { $ms } ms
+
+## The queue
+
+why-ticket-title = Ticket { $ticket } is number { $number } in `{ $opening }`.
+why-ticket-title-unnumbered = Ticket { $ticket } has no number in `{ $opening }`.
+why-joined-lobby = Joined the lobby. Arrival time does not affect the draw.
+why-joined = Joined the queue as number { $number }.
+why-drawn = Drew number { $number } of { $drawn }.
+why-ahead =
+    { $ahead ->
+        [0] Nobody was waiting ahead.
+        [one] 1 visitor was waiting ahead.
+       *[other] { $ahead } visitors were waiting ahead.
+    }
+why-ticket-moved = Continued with a new ticket and kept the place.
+why-away = Was marked away because no heartbeat was recorded. Visitors who are away are skipped, but keep their place.
+why-returned = Returned and kept the place.
+why-waitlisted = Joined the waitlist, which keeps the place without an open page.
+why-admitted = Was admitted, and could enter until { $until }.
+why-admitted-by-staff = Was admitted manually by { $actor }, and could enter until { $until }.
+why-missed = Did not enter in time, but kept the place.
+why-missed-last =
+    { $misses ->
+        [one] Did not enter in time, and lost the place.
+       *[other] Did not enter in time, and lost the place after { $misses } missed admissions.
+    }
+why-missed-closed = The admission lapsed. The sale had closed before the time to enter ran out.
+why-entered = Entered seat selection, and could choose until { $until }.
+why-left = The visitor gave up the place.
+why-left-window = { $actor } ended the visit.
+why-visit-over = The time for choosing seats ran out.
+why-removed = { $actor } removed the ticket from the queue.
+why-removed-source =
+    { $tickets ->
+        [one] The removal covered 1 ticket from source { $source }.
+       *[other] The removal covered { $tickets } tickets from source { $source }.
+    }
+
+## Waiting
+
+why-waited = The wait took { $duration }.
+why-admitted-ahead =
+    { $visitors ->
+        [one] 1 visitor with a lower number was admitted during the wait.
+       *[other] { $visitors } visitors with lower numbers were admitted during the wait.
+    }
+why-capacity = Seat selection had room for { $capacity } at a time.
+why-capacity-and-rate = Seat selection had room for { $capacity } at a time, and admissions were limited to { $rate } a minute.
+why-while-seats-last = Automatic admissions ran only while seats were available.
+why-paused = Staff had paused automatic admissions for { $duration }.
+why-was-away = The visitor was marked away for { $duration }.
+why-never-admitted = Was never admitted.
+why-not-admitted-yet = Has not been admitted yet.
+why-never-readmitted = Was not admitted again after returning.
+why-not-readmitted-yet = Has not been admitted again since returning.
+why-end-left = The visitor left at { $time }.
+why-end-removed = The ticket was removed at { $time }.
+why-end-closed = The sale closed at { $time }.
+why-end-of-log = The log ends at { $time }.
+why-still-ahead =
+    { $ahead ->
+        [0] Nobody was waiting ahead at that time.
+        [one] 1 visitor was still waiting ahead.
+       *[other] { $ahead } visitors were still waiting ahead.
+    }
+why-sold-out = The seats first sold out at { $time }.
+
+## Holds
+
+why-held = Held { $seats } until { $until }.
+why-held-by-staff = { $actor } held { $seats } for the box office until { $until }.
+why-swapped = Changed the hold to { $seats }.
+why-extended = { $actor } extended the hold until { $until }.
+why-extended-for-payment = The hold was extended until { $until } because a payment was in progress.
+why-payment-started = A payment started.
+why-slow-payment-started = { $actor } started a slow payment, due by { $until }.
+why-payment-failed = A payment failed or was abandoned.
+why-slow-payment-failed = The slow payment failed or was abandoned. The hold's deadline became { $until }.
+why-hold-expired = The hold expired: no booking was confirmed by { $until }.
+why-hold-slow-payment-overdue = The hold expired: the slow payment was not confirmed by its deadline, { $until }.
+why-hold-payment-failed = The hold ended together with its slow payment.
+why-hold-showing-cancelled = The hold ended because the venue cancelled the showing.
+why-hold-ended = That ended the hold.
+why-hold-released = { $actor } released the hold.
+
+## Bookings and refunds
+
+why-booking-title = `{ $name }` in `{ $opening }` belongs to { $who }.
+why-booking-more = For this visitor's full history, run:
+why-booked = { $actor } confirmed the booking of { $seats }.
+why-reference = Booking reference: { $reference }.
+why-payment-reference = Payment reference: { $payment }.
+why-booked-late = The hold had ended, but its seats were still free.
+why-exception = This relied on a changed rule: { $actor } set `{ $rule }` to { $used } at { $time }, while the policy at opening time said { $promised }.
+why-exception-ended = The change lasted { $duration }.
+why-cancelled = { $actor } cancelled the booking of { $seats }.
+why-cancelled-with-showing = The booking of { $seats } ended because the venue cancelled the showing.
+why-cancelled-refund = A refund became due.
+why-moved = { $actor } moved the booking to { $seats }.
+why-checked-in = Checked in at door `{ $door }` at { $time }.
+why-check-in-undone = { $actor } undid the check-in at door `{ $door }`.
+why-code-replaced = { $actor } replaced the door code. The new booking reference is { $reference }.
+why-refund-due = Payment { $payment } booked nothing, so a refund became due.
+why-refund-showing-cancelled = The venue had cancelled the showing.
+why-refund-hall-changed = The hold had expired, and the venue had moved the showing to another hall.
+why-refund-too-late = It was reported after the hold and the grace period had ended.
+why-refund-seats-taken = The hold had ended, and at least one of its seats was no longer available.
+why-refund-removed = Staff had removed the ticket, which ended the hold.
+why-refund-hold-released = The hold had been released.
+why-refund-already-booked = The hold had already been booked with another payment.
+why-refund-other-seats = It was for different seats than the hold had.
+why-refund-too-many-seats = The booking would have exceeded the seat limit per person.
+why-refund-paid = { $actor } recorded the refund as paid.
+
+## Seats
+
+why-seat-title =
+    { $holders ->
+        [0] Seat { $seat } was never held or booked.
+        [one] Seat { $seat } had 1 holder.
+       *[other] Seat { $seat } had { $holders } holders.
+    }
+why-seat-held = { $who } held the seat.
+why-seat-held-by-staff = { $actor } held the seat for the box office, without queueing.
+why-seat-booked = { $who } booked the seat.
+why-seat-booked-by-staff = { $actor } booked the seat for the box office.
+why-seat-moved-in = { $actor } moved the booking of { $who } to this seat.
+why-seat-moved-out = { $actor } moved the booking to another seat.
+why-seat-swapped = { $actor } changed the hold and gave up this seat.
+why-seat-had = { $who } had the seat for { $duration }.
+why-seat-refused =
+    { $requests ->
+        [one] 1 request for the seat was refused since { $since }.
+       *[other] { $requests } requests for the seat were refused since { $since }.
+    }
+why-blocked = { $actor } took the seat off sale.
+why-withheld = The returned seat was withheld for a random time.
+why-released = { $actor } put the seat on sale.
+why-released-on-time = The seat went on sale automatically.
+why-plan-blocked = The seating plan blocked the seat.
+why-plan-later = The seating plan kept the seat off sale until { $time }.
+why-plan-house = The seating plan reserved the seat for the box office.
+why-showing-cancelled = { $actor } cancelled the showing.
+why-showing-reinstated = { $actor } reinstated the showing.
+why-hall-changed = { $actor } changed the showing's seating plan.
+why-benefit-booked = { $actor } freed the seat at { $time }. After { $duration } it went to { $who }, and was booked.
+why-benefit-held = { $actor } freed the seat at { $time }. After { $duration } it went to { $who }, but was not booked with that hold.
+
+## A seat at a given time
+
+why-at-held = At { $time } the seat was held by { $who }.
+why-at-booked = At { $time } the seat was booked by { $who }.
+why-at-span = They had it from { $from } until { $until }.
+why-at-open-span = They had it from { $from } until the end of the log.
+why-at-free = At { $time } the seat was free.
+why-at-no-sale = At { $time } the seat was free, but its sale was not open.
+why-at-off-sale = At { $time } the seat was not on sale.
+why-at-cancelled = At { $time } the seat was not on sale, because the showing was cancelled.

@@ -1,1 +1,162 @@
 # `usher audit why`.
+
+## Errors
+
+why-unknown-ticket = 대기표 { $ticket }의 참여 기록이 이 오픈에 없습니다
+why-unknown-seat = `{ $name }` 좌석이 있는 회차가 없습니다. `{ $example }`처럼 회차/좌석 형식으로 입력하세요
+why-ambiguous-seat = `{ $name }`에 해당하는 좌석이 여러 개입니다: { $seats }
+why-unknown-booking = 예매 번호, 예매 ID, 결제 번호 중 `{ $name }`에 해당하는 것이 없습니다
+
+## Names, used as $who and $actor. Each ends in a vowel, so that the particles after them fit.
+
+why-box-office = 매표소
+why-unnumbered = 대기표 { $ticket }... 방문자
+why-numbered = { $number }번 방문자
+why-merchant = `{ $name }` 예매 사이트
+why-operator = `{ $name }` 운영자
+why-system = 서버
+why-visitor = 방문자
+
+## Shared
+
+why-reason = 사유: “{ $reason }”.
+why-milliseconds = { $ms }밀리초
+
+## The queue
+
+why-ticket-title = 대기표 { $ticket }의 `{ $opening }` 대기 번호는 { $number }번입니다.
+why-ticket-title-unnumbered = 대기표 { $ticket }에는 `{ $opening }` 대기 번호가 없습니다.
+why-joined-lobby = 대기실에 들어왔습니다. 도착 순서는 추첨에 영향을 주지 않습니다.
+why-joined = 대기 번호 { $number }번으로 대기열에 들어왔습니다.
+why-drawn = 추첨에서 { $drawn }명 중 { $number }번을 받았습니다.
+why-ahead =
+    { $ahead ->
+        [0] 앞에서 기다리는 사람은 없었습니다.
+       *[other] 앞에서 { $ahead }명이 기다리고 있었습니다.
+    }
+why-ticket-moved = 순서를 유지한 채 새 대기표로 이어서 참여했습니다.
+why-away = 접속 신호가 기록되지 않아 자리 비움으로 처리되었습니다. 자리를 비운 동안에는 입장 대상에서 빠지지만 순서는 유지됩니다.
+why-returned = 다시 접속해 원래 순서로 돌아왔습니다.
+why-waitlisted = 취소표 대기를 신청했습니다. 페이지를 닫아도 순서가 유지됩니다.
+why-admitted = 입장 차례가 되었습니다. 입장 기한은 { $until }입니다.
+why-admitted-by-staff = { $actor }가 수동으로 입장을 허용했습니다. 입장 기한은 { $until }입니다.
+why-missed = 기한 안에 입장하지 않았습니다. 순서는 유지되었습니다.
+why-missed-last = 기한 안에 입장하지 않았습니다. 입장 기회를 { $misses }번 놓쳐 순서를 잃었습니다.
+why-missed-closed = 입장 기한이 끝나기 전에 판매가 종료되어 입장 기회가 사라졌습니다.
+why-entered = 좌석 선택 화면에 입장했습니다. 선택 기한은 { $until }입니다.
+why-left = 방문자가 순서를 포기하고 나갔습니다.
+why-left-window = { $actor }가 좌석 선택을 끝냈습니다.
+why-visit-over = 좌석 선택 시간이 끝났습니다.
+why-removed = { $actor }가 대기표를 대기열에서 제거했습니다.
+why-removed-source = 접속지 { $source }의 대기표 { $tickets }장이 이때 제거되었습니다.
+
+## Waiting
+
+why-waited = 대기 시간은 { $duration }입니다.
+why-admitted-ahead = 기다리는 동안 앞 번호 { $visitors }명이 입장 차례를 받았습니다.
+why-capacity = 동시 입장 인원은 최대 { $capacity }명이었습니다.
+why-capacity-and-rate = 동시 입장 인원은 최대 { $capacity }명, 분당 입장 인원은 최대 { $rate }명이었습니다.
+why-while-seats-last = 자동 입장은 남은 좌석이 있을 때만 진행되었습니다.
+why-paused = 운영자가 자동 입장을 { $duration } 동안 중지했습니다.
+why-was-away = { $duration } 동안은 자리 비움 상태였습니다.
+why-never-admitted = 입장 차례를 받지 못했습니다.
+why-not-admitted-yet = 아직 입장 차례를 받지 못했습니다.
+why-never-readmitted = 돌아온 뒤에는 입장 차례를 다시 받지 못했습니다.
+why-not-readmitted-yet = 돌아온 뒤 아직 입장 차례를 다시 받지 못했습니다.
+why-end-left = { $time }에 대기열에서 나갔습니다.
+why-end-removed = { $time }에 대기표가 제거되었습니다.
+why-end-closed = { $time }에 판매가 종료되었습니다.
+why-end-of-log = 기록은 { $time }에 끝납니다.
+why-still-ahead =
+    { $ahead ->
+        [0] 그때 앞에서 기다리는 사람은 없었습니다.
+       *[other] 그때 앞에서 { $ahead }명이 기다리고 있었습니다.
+    }
+why-sold-out = 좌석은 { $time }에 처음 매진되었습니다.
+
+## Holds
+
+why-held = { $seats } 좌석을 { $until }까지 선점했습니다.
+why-held-by-staff = { $actor }가 { $seats } 좌석을 매표소 몫으로 { $until }까지 선점했습니다.
+why-swapped = 선점 좌석을 { $seats } 좌석으로 바꿨습니다.
+why-extended = { $actor }가 선점을 { $until }까지 연장했습니다.
+why-extended-for-payment = 결제가 진행 중이어서 선점이 { $until }까지 연장되었습니다.
+why-payment-started = 결제가 시작되었습니다.
+why-slow-payment-started = { $actor }가 입금 대기 결제를 시작했습니다. 입금 기한은 { $until }입니다.
+why-payment-failed = 결제가 실패했거나 중단되었습니다.
+why-slow-payment-failed = 입금 대기 결제가 실패했거나 중단되었습니다. 바뀐 선점 기한은 { $until }입니다.
+why-hold-expired = { $until }까지 예매가 확정되지 않아 선점이 만료되었습니다.
+why-hold-slow-payment-overdue = 입금 기한인 { $until }까지 결제가 확인되지 않아 선점이 만료되었습니다.
+why-hold-payment-failed = 입금 대기 결제가 끝나면서 선점도 해제되었습니다.
+why-hold-showing-cancelled = 주최 측이 회차를 취소해 선점이 해제되었습니다.
+why-hold-ended = 이에 따라 선점도 해제되었습니다.
+why-hold-released = { $actor }가 선점을 해제했습니다.
+
+## Bookings and refunds
+
+why-booking-title = `{ $opening }`의 `{ $name }` 건은 { $who }의 것입니다.
+why-booking-more = 이 방문자의 전체 기록을 보려면 다음을 실행하세요.
+why-booked = { $actor }가 { $seats } 좌석의 예매를 확정했습니다.
+why-reference = 예매 번호: { $reference }.
+why-payment-reference = 결제 번호: { $payment }.
+why-booked-late = 선점이 끝난 뒤였지만 좌석이 아직 비어 있었습니다.
+why-exception = 변경된 규칙 덕분에 가능했던 예매입니다. { $actor }가 { $time }에 `{ $rule }` 값을 바꿨습니다(오픈 당시 { $promised }, 변경 후 { $used }).
+why-exception-ended = 이 변경은 { $duration } 동안 유지되었습니다.
+why-cancelled = { $actor }가 { $seats } 좌석의 예매를 취소했습니다.
+why-cancelled-with-showing = 주최 측이 회차를 취소해 { $seats } 좌석의 예매가 취소되었습니다.
+why-cancelled-refund = 환불 대상이 되었습니다.
+why-moved = { $actor }가 예매를 { $seats } 좌석으로 옮겼습니다.
+why-checked-in = { $time }에 `{ $door }` 입구로 입장했습니다.
+why-check-in-undone = { $actor }가 `{ $door }` 입구의 입장 기록을 취소했습니다.
+why-code-replaced = { $actor }가 입장 코드를 재발급했습니다. 새 예매 번호는 { $reference }입니다.
+why-refund-due = 결제 { $payment } 건은 예매로 이어지지 않아 환불 대상이 되었습니다.
+why-refund-showing-cancelled = 주최 측이 회차를 취소한 뒤였습니다.
+why-refund-hall-changed = 선점이 만료되고 주최 측이 회차의 좌석 배치도를 바꾼 뒤였습니다.
+why-refund-too-late = 선점 기한과 유예 시간이 모두 지난 뒤에 결제가 통보되었습니다.
+why-refund-seats-taken = 선점이 끝난 뒤였고, 예매할 수 없게 된 좌석이 있었습니다.
+why-refund-removed = 운영자가 대기표를 제거해 선점이 해제된 뒤였습니다.
+why-refund-hold-released = 선점이 이미 해제된 뒤였습니다.
+why-refund-already-booked = 이미 다른 결제로 예매가 확정된 뒤였습니다.
+why-refund-other-seats = 선점한 좌석과 다른 좌석에 대한 결제였습니다.
+why-refund-too-many-seats = 예매하면 1인당 좌석 한도를 넘는 상황이었습니다.
+why-refund-paid = { $actor }가 환불 완료로 기록했습니다.
+
+## Seats
+
+why-seat-title =
+    { $holders ->
+        [0] { $seat } 좌석은 선점되거나 예매된 적이 없습니다.
+       *[other] { $seat } 좌석의 선점·예매 이력은 { $holders }건입니다.
+    }
+why-seat-held = { $who }가 좌석을 선점했습니다.
+why-seat-held-by-staff = { $actor }가 대기열을 거치지 않고 매표소 몫으로 좌석을 선점했습니다.
+why-seat-booked = { $who }가 좌석을 예매했습니다.
+why-seat-booked-by-staff = { $actor }가 매표소 몫으로 좌석을 예매했습니다.
+why-seat-moved-in = { $actor }가 { $who }의 예매를 이 좌석으로 옮겼습니다.
+why-seat-moved-out = { $actor }가 예매를 다른 좌석으로 옮겼습니다.
+why-seat-swapped = { $actor }가 선점 좌석을 바꾸면서 이 좌석을 내놓았습니다.
+why-seat-had = { $who }가 좌석을 보유한 시간은 { $duration }입니다.
+why-seat-refused = { $since } 이후 이 좌석에 대한 요청 { $requests }건이 거절되었습니다.
+why-blocked = { $actor }가 좌석 판매를 막았습니다.
+why-withheld = 반환된 좌석의 판매가 무작위 시간 동안 보류되었습니다.
+why-released = { $actor }가 좌석을 판매용으로 풀었습니다.
+why-released-on-time = 좌석 판매가 자동으로 시작되었습니다.
+why-plan-blocked = 좌석 배치도에서 판매가 막힌 좌석입니다.
+why-plan-later = 좌석 배치도에서 { $time }부터 판매하도록 정한 좌석입니다.
+why-plan-house = 좌석 배치도에서 매표소 몫으로 정한 좌석입니다.
+why-showing-cancelled = { $actor }가 회차를 취소했습니다.
+why-showing-reinstated = { $actor }가 회차 취소를 철회했습니다.
+why-hall-changed = { $actor }가 회차의 좌석 배치도를 바꿨습니다.
+why-benefit-booked = { $actor }가 { $time }에 좌석을 풀었고, { $duration } 뒤에 { $who }가 가져가 예매했습니다.
+why-benefit-held = { $actor }가 { $time }에 좌석을 풀었고, { $duration } 뒤에 { $who }가 선점했습니다. 그 선점 중에는 예매되지 않았습니다.
+
+## A seat at a given time
+
+why-at-held = { $time }에는 { $who }가 좌석을 선점하고 있었습니다.
+why-at-booked = { $time }에는 { $who }가 좌석을 예매한 상태였습니다.
+why-at-span = 보유 기간은 { $from }부터 { $until }까지입니다.
+why-at-open-span = { $from }부터 기록이 끝날 때까지 보유했습니다.
+why-at-free = { $time }에는 빈 좌석이었습니다.
+why-at-no-sale = { $time }에는 빈 좌석이었지만 판매 기간이 아니었습니다.
+why-at-off-sale = { $time }에는 판매 중인 좌석이 아니었습니다.
+why-at-cancelled = { $time }에는 회차가 취소되어 판매 중인 좌석이 아니었습니다.

@@ -1,15 +1,17 @@
-//! What happened to held seats and their payments.
+//! What happened to a payment: a booking and its later changes, or a refund.
 
-use usher_events::event::RefundReason;
-use usher_events::ids::{ActedBy, BookingId};
+use serde_json::json;
+use usher_events::event::{Event, HallChanged, RefundReason};
+use usher_events::ids::BookingId;
+use usher_events::policy::Policy;
 use usher_events::reference::BookingReference;
 
-use super::{Explainer, Statement, Story, Unknown};
-use crate::history::{Booking, End, Later, Refund, Stay};
+use super::{Narrator, Statement, Story, Unknown, sentences, statement};
+use crate::history::{Booking, Cancelled, Exception, Later, Refund, Stay};
+use crate::messages::say;
 
-impl Explainer<'_> {
-    /// The payment that `name` means: by the reference that people read out, by
-    /// the booking's id, or by the shop's own reference.
+impl Narrator<'_> {
+    /// The payment that `name` means: by booking reference, by booking id, or by the shop's payment reference.
     pub fn booking(&self, name: &str) -> Result<Story, Unknown> {
         let sales = &self.history.sales;
         let reference = name.parse::<BookingReference>().map(|reference| reference.to_string()).ok();
@@ -31,114 +33,149 @@ impl Explainer<'_> {
         told.sort_by_key(|told| told.when);
         let visitor = sales.hold_of(hold).visitor;
         let ends = visitor.and_then(|at| self.history.visitors.get(at as usize)).map(|visitor| {
-            format!(
-                "All about who it is:\n  usher audit why --opening {} --ticket {}",
-                self.opening(),
-                visitor.ticket
-            )
+            let (intro, opening) = (say!(self.language, "why-booking-more"), self.opening());
+            format!("{intro}\n  usher audit why --opening {opening} --ticket {}", visitor.ticket)
         });
-        let title = format!("`{name}` in `{}` is of {}.", self.opening(), self.visitor(visitor));
+        let title = say!(
+            self.language,
+            "why-booking-title",
+            name = name,
+            opening = self.opening(),
+            who = self.visitor(visitor)
+        );
         Ok(Story { title, told, ends: ends.into_iter().collect() })
     }
 
-    /// All about one hold.
-    pub(super) fn hold(&self, at: u32) -> Vec<Statement> {
-        let hold = self.history.sales.hold_of(at);
-        let until = self.time(hold.expires_at);
-        let mut told = Vec::new();
-        for (nth, span) in hold.spans.iter().enumerate() {
-            let seats = self.seats(hold.showing, &span.seats);
-            told.push(match nth {
-                0 => self.told(span.from, "SeatsHeld", format!("Held {seats}.")),
-                _ => self.told(span.from, "HoldSwapped", format!("Took {seats} instead.")),
-            });
-        }
-        if let Some(since) = hold.paid_since {
-            told.push(self.told(since, "PaymentStarted", "Began to pay.".to_owned()));
-        }
-        match hold.ended {
-            Some((when, End::Expired)) => {
-                let says = format!("The seats were free again: nobody had paid for them until {until}.");
-                told.push(self.told(when, hold.ended_by, says));
-            }
-            Some((when, End::Released)) if hold.ended_by == "TicketsRemoved" => {
-                told.push(self.told(when, hold.ended_by, "The removal released the held seats.".to_owned()));
-            }
-            Some((when, End::Released)) => {
-                told.push(self.told(
-                    when,
-                    hold.ended_by,
-                    "The seats were free again: they were given back.".to_owned(),
-                ));
-            }
-            Some((_, End::Booked)) | None => {}
-        }
-        for booking in self.history.sales.bookings.iter().filter(|booking| booking.hold == at) {
-            let seats = self.seats(hold.showing, &booking.seats);
-            let reference = booking.reference.as_ref().map(|it| format!(" as {it}")).unwrap_or_default();
-            let late = if booking.late { ", late, but the seats were still free" } else { "" };
-            let says = format!("Booked {seats}{reference}{late}. Payment {}.", booking.payment);
-            told.push(self.told(booking.when, "BookingConfirmed", says));
-            told.extend(self.later(booking.id, hold.showing, &booking.stays));
+    /// The booking and the refunds of a hold.
+    pub(super) fn payments(&self, hold: u32) -> Vec<Statement> {
+        let sales = &self.history.sales;
+        let (showing, mut told) = (sales.hold_of(hold).showing, Vec::new());
+        for booking in sales.bookings.iter().filter(|booking| booking.hold == hold) {
+            let booked = say!(
+                self.language,
+                "why-booked",
+                seats = self.seats(showing, &booking.seats),
+                actor = self.actor(&booking.actor)
+            );
+            let reference =
+                booking.reference.as_deref().map(|it| say!(self.language, "why-reference", reference = it));
+            let payment = say!(self.language, "why-payment-reference", payment = booking.payment.as_str());
+            told.push(self.confirmed(booking, sentences([Some(booked), reference, Some(payment)])));
+            told.extend(self.later(booking.id, showing, &booking.stays));
             for cancelled in &booking.cancelled {
-                let seats = self.seats(hold.showing, &cancelled.seats);
-                let says = format!("{seats} was cancelled by {}.", actor(&cancelled.actor));
-                told.push(self.told(cancelled.when, "BookingCancelled", says));
+                let refund = cancelled.refund.map(|_| say!(self.language, "why-cancelled-refund"));
+                let says = sentences([Some(self.cancelled(showing, cancelled)), refund]);
+                told.push(statement(cancelled.when, "BookingCancelled", says));
             }
         }
-        for refund in self.history.sales.refunds.iter().filter(|refund| refund.hold == at) {
-            let says = format!("Payment {} must go back: {}.", refund.payment, why(refund.reason));
-            told.push(self.told(refund.when, "RefundDue", says));
-            told.extend(self.later(refund.booking, hold.showing, &[]));
+        for refund in sales.refunds.iter().filter(|refund| refund.hold == hold) {
+            let due = say!(self.language, "why-refund-due", payment = refund.payment.as_str());
+            let says = sentences([Some(due), Some(say!(self.language, self.refund_cause(refund)))]);
+            told.push(statement(refund.when, "RefundDue", says));
+            told.extend(self.later(refund.booking, showing, &[]));
         }
         told
+    }
+
+    /// Adds to `says` what was unusual about a booking.
+    pub(super) fn confirmed(&self, booking: &Booking, says: String) -> Statement {
+        let late = booking.late.then(|| say!(self.language, "why-booked-late"));
+        let exceptions = self.history.exceptions(booking).into_iter().map(|it| self.exception(&it));
+        let says =
+            sentences([Some(self.with_reason(says, &booking.actor)), late].into_iter().chain(exceptions));
+        statement(booking.when, "BookingConfirmed", says)
+    }
+
+    fn exception(&self, &Exception { rule, when }: &Exception) -> Option<String> {
+        let value = |policy: &Policy| match rule {
+            // Serialisation omits these at their defaults.
+            "join" => json!(policy.join),
+            "rejoin" => json!(policy.rejoin),
+            "books_again" => json!(policy.books_again),
+            "sold_until_s" => json!(policy.sold_until_s),
+            _ => json!(policy)[rule].clone(),
+        };
+        let (promised, used) =
+            (value(&self.history.policy_promised(when)?), value(self.history.policy_in_force(when)?));
+        let policies = || self.history.policies();
+        let other = policies().filter(|(from, policy)| *from <= when && value(policy) != used).last();
+        let (set, _) = policies().find(|(from, _)| other.is_none_or(|(other, _)| *from > other))?;
+        let undone =
+            policies().find(|(from, policy)| *from > when && value(policy) != used).map(|(from, _)| {
+                say!(self.language, "why-exception-ended", duration = self.duration(from.at.ms_since(set.at)))
+            });
+        let says = say!(
+            self.language,
+            "why-exception",
+            rule = rule,
+            promised = promised.to_string(),
+            used = used.to_string(),
+            actor = self.actor(&self.act_at(set)?.actor),
+            time = self.dated(self.clock.exactly(set.at), set.at, when.at),
+        );
+        Some(sentences([Some(says), undone]))
+    }
+
+    /// The only timer that cancels bookings is the one for a cancelled showing.
+    pub(super) fn cancelled(&self, showing: u32, Cancelled { actor, seats, .. }: &Cancelled) -> String {
+        let id = if actor.starts_with("timer:") { "why-cancelled-with-showing" } else { "why-cancelled" };
+        self.with_reason(
+            say!(self.language, id, seats = self.seats(showing, seats), actor = self.actor(actor)),
+            actor,
+        )
+    }
+
+    /// The log says `too-late` also where the venue cancelled the showing or changed its hall.
+    fn refund_cause(&self, refund: &Refund) -> &'static str {
+        let (history, hold) = (self.history, self.history.sales.hold_of(refund.hold));
+        let is_cancelled = history.showing_at(hold.showing, refund.when).is_some_and(|it| it.cancelled);
+        let has_new_hall = history.showing_versions(hold.showing).any(|(act, _)| {
+            matches!(*act.event, Event::HallChanged(HallChanged { fresh: true, .. }))
+                && (hold.began()..refund.when).contains(&act.when)
+        });
+        match refund.reason {
+            RefundReason::TooLate if is_cancelled || self.ended_with_showing(hold) => {
+                "why-refund-showing-cancelled"
+            }
+            RefundReason::TooLate if has_new_hall => "why-refund-hall-changed",
+            RefundReason::TooLate => "why-refund-too-late",
+            RefundReason::SeatsTaken => "why-refund-seats-taken",
+            RefundReason::HoldReleased if hold.ended_by == "TicketsRemoved" => "why-refund-removed",
+            RefundReason::HoldReleased => "why-refund-hold-released",
+            RefundReason::AlreadyBooked => "why-refund-already-booked",
+            RefundReason::OtherSeats => "why-refund-other-seats",
+            RefundReason::TooManySeats => "why-refund-too-many-seats",
+        }
     }
 
     /// What happened to a payment after it was settled.
     fn later(&self, booking: BookingId, showing: u32, stays: &[Stay]) -> Vec<Statement> {
         let later = self.history.sales.later.get(&booking).into_iter().flatten();
         let told = later.map(|(when, by, what)| {
+            let (language, actor) = (self.language, self.actor(by));
             let (event, says) = match what {
                 Later::Moved => {
                     let taken: Vec<u32> =
                         stays.iter().filter(|stay| stay.from == *when).map(|stay| stay.seat).collect();
-                    ("BookingMoved", format!("Moved to {} by {}.", self.seats(showing, &taken), actor(by)))
+                    (
+                        "BookingMoved",
+                        say!(language, "why-moved", actor = actor, seats = self.seats(showing, &taken)),
+                    )
                 }
-                Later::CameIn(door, at) => {
-                    ("CheckedIn", format!("Came in by door `{door}` at {}.", self.time(*at)))
-                }
+                Later::CameIn(door, at) => (
+                    "CheckedIn",
+                    say!(language, "why-checked-in", door = &**door, time = self.time(*at, when.at)),
+                ),
                 Later::CheckInUndone(door) => {
-                    ("CheckInUndone", format!("The check-in at door `{door}` was undone by {}.", actor(by)))
+                    ("CheckInUndone", say!(language, "why-check-in-undone", actor = actor, door = &**door))
                 }
                 Later::CodeReplaced(new) => {
-                    ("CodeReplaced", format!("Got a new code and the reference {new} from {}.", actor(by)))
+                    ("CodeReplaced", say!(language, "why-code-replaced", actor = actor, reference = &**new))
                 }
-                Later::PaidBack => ("RefundPaid", format!("The money has gone back, says {}.", actor(by))),
+                Later::PaidBack => ("RefundPaid", say!(language, "why-refund-paid", actor = actor)),
             };
-            self.told(*when, event, says)
+            statement(*when, event, self.with_reason(says, by))
         });
         told.collect()
-    }
-}
-
-/// Who did something, as people say it.
-fn actor(actor: &str) -> String {
-    let ActedBy { kind, name, reason } = ActedBy::read(actor);
-    let why = reason.map(|why| format!(" (“{why}”)")).unwrap_or_default();
-    match kind {
-        "merchant" => format!("the shop's `{name}`{why}"),
-        "operator" => format!("`{name}` of the staff{why}"),
-        _ => "the visitor".to_owned(),
-    }
-}
-
-fn why(reason: RefundReason) -> &'static str {
-    match reason {
-        RefundReason::SeatsTaken => "it came after the time was up, and somebody else had a seat by then",
-        RefundReason::TooLate => "it came too long after the time was up",
-        RefundReason::HoldReleased => "the seats had been given back",
-        RefundReason::AlreadyBooked => "the seats were paid for already, with another payment",
-        RefundReason::OtherSeats => "it was for other seats than were held",
-        RefundReason::TooManySeats => "it would have been more seats than one person may have",
     }
 }

@@ -1,36 +1,43 @@
-//! Who had a seat, and at a certain time.
+//! Who had a seat, and who benefited when staff freed it.
 
-use usher_events::event::Event;
 use usher_events::time::Timestamp;
 
-use super::{Explainer, Statement, Story, Unknown};
-use crate::history::{Holder, Lost, Moment};
-use crate::words::{Language, some};
+use super::availability::Availability;
+use super::{Narrator, Statement, Story, Unknown, sentences, statement};
+use crate::history::{Booking, HoldChange, Holder, Later, Lost, Moment};
+use crate::messages::say;
 
-/// Offsets are only compared within one time.
-fn end_of(at: Timestamp) -> Moment {
-    Moment { at, offset: u64::MAX }
-}
-
-impl Explainer<'_> {
-    /// Everybody who had the seat that `name` means, and who at `at`.
+impl Narrator<'_> {
+    /// Everybody who had the seat that `name` means, and who had it at `at`.
     pub fn seat(&self, name: &str, at: Option<Timestamp>) -> Result<Story, Unknown> {
         let (showing, seat) = self.find_seat(name)?;
         let holders = self.history.holders(showing, seat);
-        let called = self.seats(showing, &[seat]);
-        let mut told: Vec<Statement> = Vec::new();
+        let label = self.seats(showing, &[seat]);
+        let mut availability = Availability::default();
+        let mut told = Vec::new();
         for holder in &holders {
-            told.extend(self.held(holder, &called));
+            told.extend(self.taken(holder));
+            if let Some((lost, actor)) = self.lost(holder) {
+                availability.freed_by(lost.when, actor);
+                told.push(lost);
+            }
         }
-        told.extend(self.asked_in_vain(showing, seat));
-        told.extend(self.off_sale(showing, seat));
+        self.availability(showing, seat, &mut availability);
+        told.append(&mut availability.told);
+        told.extend(self.refused(showing, seat));
         told.sort_by_key(|told| told.when);
-        let title = match holders.len() {
-            0 => format!("Nobody ever had seat {called}."),
-            count => format!("Seat {called} had {}.", some(count, "holder", "holders, one after the other")),
-        };
-        let ends = at.map(|at| self.at(showing, seat, &called, &holders, at));
-        Ok(Story { title, told, ends: ends.into_iter().collect() })
+        // One event can both free and block the seat.
+        told.dedup_by(|later, earlier| {
+            let is_same = later.when == earlier.when;
+            if is_same {
+                earlier.says = format!("{} {}", earlier.says, later.says);
+            }
+            is_same
+        });
+        let title = say!(self.language, "why-seat-title", seat = label.as_str(), holders = holders.len());
+        let mut ends = self.beneficiaries(&holders, &mut availability);
+        ends.extend(at.map(|at| self.at(showing, seat, &holders, at)));
+        Ok(Story { title, told, ends })
     }
 
     fn find_seat(&self, name: &str) -> Result<(u32, u32), Unknown> {
@@ -61,113 +68,132 @@ impl Explainer<'_> {
         }
     }
 
-    fn held(&self, holder: &Holder, called: &str) -> Vec<Statement> {
-        let hold = self.history.sales.hold_of(holder.hold);
-        let who = capital(&self.visitor(hold.visitor));
-        let event = |moment: Moment| if hold.began() == moment { "SeatsHeld" } else { "HoldSwapped" };
+    fn booking_of(&self, holder: &Holder) -> Option<&Booking> {
+        holder.booked.and_then(|_| self.history.sales.bookings.iter().find(|it| it.hold == holder.hold))
+    }
+
+    /// The actor who moved a booking at a moment.
+    fn mover(&self, booking: &Booking, when: Moment) -> Option<&str> {
+        let mut later = self.history.sales.later.get(&booking.id)?.iter();
+        later.find(|(at, _, what)| *at == when && matches!(what, Later::Moved)).map(|(_, actor, _)| &**actor)
+    }
+
+    /// How a holder got the seat, and booked it.
+    fn taken(&self, holder: &Holder) -> Vec<Statement> {
+        let (hold, booking) = (self.history.sales.hold_of(holder.hold), self.booking_of(holder));
+        let who = || self.visitor(hold.visitor);
+        if let Some(actor) = booking.and_then(|booking| self.mover(booking, holder.from)) {
+            let says = say!(self.language, "why-seat-moved-in", who = who(), actor = self.actor(actor));
+            return vec![statement(holder.from, "BookingMoved", self.with_reason(says, actor))];
+        }
         let mut told = Vec::new();
-        if self.history.sales.bookings.iter().any(|it| it.hold == holder.hold && it.when < holder.from) {
-            told.push(self.told(
-                holder.from,
-                "BookingMoved",
-                format!("{who} was moved to {called} by staff."),
-            ));
-        } else if holder.booked == Some(holder.from) {
-            let says = format!("{who} paid for {called} after the time was up; it was still free.");
-            told.push(self.told(holder.from, "BookingConfirmed", says));
-        } else {
-            told.push(self.told(holder.from, event(holder.from), format!("{who} got {called}.")));
-            if let Some(booked) = holder.booked {
-                told.push(self.told(booked, "BookingConfirmed", format!("{who} paid for it.")));
+        let during = |when| holder.from <= when && holder.until.is_none_or(|until| when < until);
+        for record in self.history.hold_records(hold).filter(|record| during(record.when)) {
+            if record.when == holder.from {
+                let event = if record.when == hold.began() { "SeatsHeld" } else { "HoldSwapped" };
+                let id = if hold.visitor.is_some() { "why-seat-held" } else { "why-seat-held-by-staff" };
+                let says = say!(self.language, id, who = who(), actor = self.actor(&record.actor));
+                told.push(statement(record.when, event, self.with_reason(says, &record.actor)));
+            } else if record.deadline.is_some() && !matches!(record.change, HoldChange::Chosen(..)) {
+                told.extend(self.hold_change(hold, record));
             }
         }
-        if let Some(until) = holder.until {
-            let (event, says) = match holder.how {
-                Lost::RanOut => (hold.ended_by, "did not pay in time; the seat was free again"),
-                Lost::Swapped => ("HoldSwapped", "took other seats instead; this one was free again"),
-                Lost::Cancelled => ("BookingCancelled", "had the booking cancelled; the seat was free again"),
-                Lost::GaveBack if hold.ended_by == "TicketsRemoved" => {
-                    (hold.ended_by, "was removed from the queue, which released the seat")
-                }
-                Lost::Moved => ("BookingMoved", "was moved to another seat by staff"),
-                Lost::GaveBack | Lost::NotYet => {
-                    (hold.ended_by, "gave it back, or left; the seat was free again")
-                }
-            };
-            let after = Language::English.lasting(until.at.ms_since(holder.from.at));
-            told.push(self.told(until, event, format!("{who} {says}. That was after {after}.")));
+        if let Some(booking) = booking {
+            let id = if hold.visitor.is_some() { "why-seat-booked" } else { "why-seat-booked-by-staff" };
+            let says = say!(self.language, id, who = who(), actor = self.actor(&booking.actor));
+            told.push(self.confirmed(booking, says));
         }
         told
     }
 
-    /// When it was blocked, withheld or put on sale. The end of a delay is secret until it has passed.
-    fn off_sale(&self, showing: u32, seat: u32) -> Vec<Statement> {
-        let Some(shown) = self.history.halls.shown(showing) else { return Vec::new() };
-        let id = &shown.hall.seats[seat as usize];
-        let told = self.history.acts.iter().filter_map(|act| {
-            let blocked = |reason| format!("Staff took the seat off sale: “{reason}”.");
-            let (of, has, says) = if let Event::SeatsBlocked(event) = &*act.event {
-                let says = match event.until {
-                    Some(_) => "The returned seat was withheld for a random time.".to_owned(),
-                    None => blocked(&event.reason),
-                };
-                (&event.showing, event.seats.contains(id) || event.kept.contains(id), says)
-            } else if let Event::BookingCancelled(event) = &*act.event {
-                (&event.showing, event.freed.contains(id), blocked(event.blocked.as_ref()?))
-            } else if let Event::SeatsUnblocked(event) = &*act.event {
-                (&event.showing, event.seats.contains(id), "The seat went on sale.".to_owned())
-            } else {
-                return None;
-            };
-            (has && *of == shown.showing.showing).then(|| self.told(act.when, act.event.kind(), says))
-        });
-        told.collect()
+    /// How a holder lost the seat, and the actor who caused that.
+    fn lost(&self, holder: &Holder) -> Option<(Statement, &str)> {
+        let (hold, until) = (self.history.sales.hold_of(holder.hold), holder.until?);
+        let (event, cause, actor) = match holder.how {
+            Lost::NotYet => return None,
+            Lost::RanOut | Lost::GaveBack => (hold.ended_by, self.hold_end(hold)?.says, self.releaser(hold)),
+            Lost::Swapped => {
+                let record = self.history.hold_records(hold).find(|record| record.when == until)?;
+                let says = say!(self.language, "why-seat-swapped", actor = self.actor(&record.actor));
+                ("HoldSwapped", says, &*record.actor)
+            }
+            Lost::Cancelled => {
+                let cancelled = self.booking_of(holder)?.cancelled.iter().find(|it| it.when == until)?;
+                ("BookingCancelled", self.cancelled(hold.showing, cancelled), &*cancelled.actor)
+            }
+            Lost::Moved => {
+                let actor = self.mover(self.booking_of(holder)?, until)?;
+                let says = say!(self.language, "why-seat-moved-out", actor = self.actor(actor));
+                ("BookingMoved", self.with_reason(says, actor), actor)
+            }
+        };
+        let duration = self.duration(until.at.ms_since(holder.from.at));
+        let had = say!(self.language, "why-seat-had", who = self.visitor(hold.visitor), duration = duration);
+        Some((statement(until, event, sentences([Some(cause), Some(had)])), actor))
     }
 
-    /// Refusals are no events of their own: they are counted about once a minute.
-    fn asked_in_vain(&self, showing: u32, seat: u32) -> Vec<Statement> {
+    /// Who took the seat after staff had freed it, unless it was taken off sale in between.
+    fn beneficiaries(&self, holders: &[Holder], availability: &mut Availability<'_>) -> Vec<String> {
+        availability.freed.sort_unstable();
+        let Availability { freed, blocked, .. } = availability;
+        let benefit = |(when, actor): &(Moment, &str)| {
+            let next = holders.iter().find(|holder| holder.from > *when)?;
+            if blocked.iter().any(|blocked| (*when..next.from).contains(blocked)) {
+                return None;
+            }
+            let says = say!(
+                self.language,
+                if next.booked.is_some() { "why-benefit-booked" } else { "why-benefit-held" },
+                actor = self.actor(actor),
+                time = self.dated(self.clock.exactly(when.at), when.at, self.history.began_at()),
+                who = self.visitor(self.history.sales.hold_of(next.hold).visitor),
+                duration = self.duration(next.from.at.ms_since(when.at)),
+            );
+            Some(sentences([Some(says)]))
+        };
+        freed.iter().filter_map(benefit).collect()
+    }
+
+    /// Refusals are not events of their own: they are counted about once a minute.
+    fn refused(&self, showing: u32, seat: u32) -> Vec<Statement> {
         let Some(shown) = self.history.halls.shown(showing) else { return Vec::new() };
         let id = &shown.hall.seats[seat as usize];
-        let of = |refused: &&usher_events::event::SeatRefusals| {
-            refused.showing == shown.showing.showing && refused.seat == *id
-        };
         let counts = self.history.refusals.iter().filter_map(|(when, counted)| {
-            let times = counted.by_seat.iter().find(of)?.count;
-            let says = format!(
-                "Since {} it was asked for in vain {}.",
-                self.time(counted.since),
-                some(times, "time", "times")
-            );
-            Some(self.told(*when, "RefusalsCounted", says))
+            let found =
+                counted.by_seat.iter().find(|it| it.showing == shown.showing.showing && it.seat == *id)?;
+            let since = self.time(counted.since, when.at);
+            let says = say!(self.language, "why-seat-refused", requests = found.count, since = since);
+            Some(statement(*when, "RefusalsCounted", says))
         });
         counts.collect()
     }
 
-    fn at(&self, showing: u32, seat: u32, called: &str, holders: &[Holder], at: Timestamp) -> String {
-        let time = self.clock.exactly(at);
+    fn at(&self, showing: u32, seat: u32, holders: &[Holder], at: Timestamp) -> String {
+        let time = self.dated(self.clock.exactly(at), at, self.history.began_at());
+        let exactly = |when: Moment| self.dated(self.clock.exactly(when.at), when.at, at);
         let has = |it: &&Holder| it.from.at <= at && it.until.is_none_or(|until| until.at > at);
-        let has: Vec<&Holder> = holders.iter().filter(has).collect();
-        let one = |holder: &&Holder| {
+        let describe = |holder: &Holder| {
+            let is_booked = holder.booked.is_some_and(|booked| booked.at <= at);
             let who = self.visitor(self.history.sales.hold_of(holder.hold).visitor);
-            let since = self.clock.exactly(holder.from.at);
-            let until = match holder.until {
-                Some(until) => format!("until {}", self.clock.exactly(until.at)),
-                None => "for good".to_owned(),
+            let id = if is_booked { "why-at-booked" } else { "why-at-held" };
+            let span = match holder.until {
+                Some(until) => {
+                    say!(self.language, "why-at-span", from = exactly(holder.from), until = exactly(until))
+                }
+                None => say!(self.language, "why-at-open-span", from = exactly(holder.from)),
             };
-            let paid = holder.booked.is_some_and(|booked| booked.at <= at);
-            format!("{who} had {called}, since {since} and {until}{}", if paid { ", paid for" } else { "" })
+            [Some(say!(self.language, id, time = time.as_str(), who = who)), Some(span)]
         };
-        if has.is_empty() {
-            let is_for_sale = self.history.is_for_sale(showing, seat, end_of(at));
-            let what = if is_for_sale { "free for whoever was inside" } else { "not for sale" };
-            return format!("At {time} {called} was {what}.");
+        // A log that breaks the rules can have several.
+        let says = sentences(holders.iter().filter(has).flat_map(describe));
+        if says.is_empty() {
+            say!(
+                self.language,
+                self.unheld_state(showing, seat, Moment { at, offset: u64::MAX }),
+                time = time
+            )
+        } else {
+            says
         }
-        let all: Vec<String> = has.iter().map(one).collect();
-        format!("At {time} {}.", all.join("; and "))
     }
-}
-
-pub(super) fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }

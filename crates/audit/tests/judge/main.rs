@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod duplicates;
+mod endings;
 mod faults;
 mod house;
 mod protected;
@@ -32,7 +33,7 @@ fn history(log: &[StoredRecord]) -> History {
     for stored in log {
         match judge.see(0, stored).unwrap() {
             Seen::Counted(counted) => history.see(&counted),
-            Seen::Takeover => history.taken_over(),
+            Seen::Takeover => history.taken_over_at(stored.record.event().unwrap().at()),
             Seen::Void | Seen::Nothing => {}
         }
     }

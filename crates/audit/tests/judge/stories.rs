@@ -3,7 +3,7 @@
 use insta::assert_snapshot;
 use serde_json::json;
 use usher_audit::why::Explainer;
-use usher_audit::words::Clock;
+use usher_audit::words::{Clock, Language};
 use usher_opening::Command;
 
 use crate::history;
@@ -68,7 +68,17 @@ fn a_booking_is_found_by_what_people_read_out_and_by_the_payment() {
     let by_payment = told(|explainer, _| explainer.booking("p-3").unwrap().text(explainer.clock, 0));
     assert_snapshot!(by_payment);
     let unknown = told(|explainer, _| explainer.booking("p-7").unwrap_err().to_string());
-    assert_eq!(unknown, "no booking has the reference, the id or the payment `p-7`");
+    assert_eq!(unknown, "no booking has the reference, id or payment reference `p-7`");
     let unknown = told(|explainer, _| explainer.seat("Z9", None).unwrap_err().to_string());
-    assert_eq!(unknown, "no showing has a seat `Z9`: try SHOWING/SEAT, as `evening/A1`");
+    assert_eq!(unknown, "no showing has a seat `Z9`: use SHOWING/SEAT, such as `evening/A1`");
+}
+
+#[test]
+fn stories_and_errors_are_told_in_korean() {
+    assert_snapshot!(told(|explainer, tickets| {
+        let korean = explainer.in_language(Language::Korean);
+        let stories = [korean.ticket(&tickets[1]), korean.seat("A3", Some(OPENS.plus_s(59)))];
+        let unknown = korean.seat("Z9", None).unwrap_err().text(Language::Korean);
+        stories.map(|story| story.unwrap().text(explainer.clock, 0)).join("\n") + &unknown
+    }));
 }

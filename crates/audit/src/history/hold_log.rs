@@ -1,0 +1,69 @@
+//! Each change of a hold, with who made it and the deadline that it set.
+
+use std::sync::Arc;
+
+use usher_events::ids::HoldId;
+use usher_events::ledger::{Cause, Entry};
+use usher_events::time::Timestamp;
+
+use super::{History, Hold, Moment};
+use crate::halls::Hall;
+
+#[derive(Debug)]
+pub(crate) enum HoldChange {
+    /// Its seats after it began or was swapped, in the hall of that time.
+    Chosen(Arc<Hall>, Box<[u32]>),
+    Extended,
+    PaymentStarted,
+    PaymentFailed,
+    Released,
+}
+
+#[derive(Debug)]
+pub(crate) struct HoldRecord {
+    hold: HoldId,
+    pub(crate) when: Moment,
+    /// The actor header; empty for the visitor.
+    pub(crate) actor: Box<str>,
+    pub(crate) change: HoldChange,
+    pub(crate) deadline: Option<Timestamp>,
+}
+
+impl HoldRecord {
+    /// The deadline of the slow payment that starts here.
+    pub(crate) fn pay_by(&self) -> Option<Timestamp> {
+        self.deadline.filter(|_| matches!(self.change, HoldChange::PaymentStarted))
+    }
+}
+
+impl History {
+    pub(super) fn log_hold(&mut self, when: Moment, actor: &str, entry: &Entry<'_>) -> Option<()> {
+        let change = match entry.cause {
+            Cause::Held | Cause::Swapped => {
+                let hall = &self.halls.shown(self.halls.find(entry.showing?)?)?.hall;
+                let seats = entry.seats.iter().filter_map(|seat| hall.find(seat));
+                HoldChange::Chosen(Arc::clone(hall), seats.collect())
+            }
+            Cause::Extended => HoldChange::Extended,
+            Cause::PaymentStarted => HoldChange::PaymentStarted,
+            Cause::PaymentEnded => HoldChange::PaymentFailed,
+            Cause::Released => HoldChange::Released,
+            _ => return None,
+        };
+        let actor = if actor.starts_with("visitor:") { "" } else { actor }.into();
+        self.hold_log.push(HoldRecord { hold: entry.hold?, when, actor, change, deadline: entry.deadline });
+        Some(())
+    }
+
+    pub(crate) fn hold_records(&self, hold: &Hold) -> impl Iterator<Item = &HoldRecord> {
+        let first = self.hold_log.partition_point(|record| record.when.offset < hold.began().offset);
+        let (id, end) = (hold.id, hold.ended.map_or(u64::MAX, |(when, _)| when.offset));
+        let during = self.hold_log[first..].iter().take_while(move |record| record.when.offset <= end);
+        during.filter(move |record| record.hold == id)
+    }
+
+    /// The record that set the hold's last deadline.
+    pub(crate) fn last_deadline(&self, hold: &Hold) -> Option<&HoldRecord> {
+        self.hold_records(hold).filter(|record| record.deadline.is_some()).last()
+    }
+}

@@ -1,0 +1,53 @@
+//! Which changes of writer could have affected somebody, and for how long at most.
+
+use usher_events::event::{Event, TicketState};
+use usher_events::time::Timestamp;
+
+use super::{History, Hold};
+
+/// Timers fire a little late on a healthy writer too.
+const LATE_MS: i64 = 1_000;
+
+/// A change of writer since the opening's last event.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Takeover {
+    at: Option<Timestamp>,
+}
+
+impl History {
+    /// A new writer took over. Without its time, an outage lasts until the opening's next event.
+    pub fn taken_over(&mut self) {
+        self.takeover = (self.records > 0).then_some(Takeover { at: None });
+    }
+
+    /// A new writer took over at this time.
+    pub fn taken_over_at(&mut self, at: Timestamp) {
+        self.takeover = (self.records > 0).then_some(Takeover { at: Some(at) });
+    }
+
+    /// Must be called before `next`, the first event after a takeover, is applied.
+    pub(super) fn note_outage(&mut self, takeover: Takeover, next: &Event) {
+        let (last, to) = (self.last.0.at, takeover.at.unwrap_or(next.at()));
+        let from = if matches!(next, Event::LobbyClosed(_)) {
+            // Until the opening time, the lobby had nothing to wait for.
+            let due = self.opened_at().max(last);
+            (to.ms_since(due) > LATE_MS && self.has_visitors(&[TicketState::Lobby])).then_some(due)
+        } else {
+            let was_admitting = matches!(next, Event::VisitorsAdmitted(next) if next.admission.is_none());
+            (was_admitting || self.has_buyers_at_work()).then_some(last)
+        };
+        self.outages.extend(from.map(|from| (from, to.max(from))));
+    }
+
+    fn has_visitors(&self, states: &[TicketState]) -> bool {
+        self.visitors.iter().any(|visitor| states.contains(&visitor.state))
+    }
+
+    /// Whether a visitor could enter, choose seats or pay. A slow payment takes days and needs no writer meanwhile.
+    fn has_buyers_at_work(&self) -> bool {
+        let is_slow = |hold: &Hold| self.last_deadline(hold).is_some_and(|record| record.pay_by().is_some());
+        let is_paying = |hold: &Hold| hold.ended.is_none() && hold.visitor.is_some() && !is_slow(hold);
+        self.closed().is_none() && self.has_visitors(&[TicketState::Admitted, TicketState::Inside])
+            || self.sales.holds.iter().any(is_paying)
+    }
+}
