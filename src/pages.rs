@@ -11,6 +11,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use bytes::Bytes;
 use include_dir::{Dir, include_dir};
+use maud::html;
 use usher_config::Pages;
 use usher_http::compressed::Compressed;
 use usher_http::etag;
@@ -132,7 +133,7 @@ fn modules(page: &str) -> Vec<&'static str> {
 /// organiser's own site goes on.
 fn filled(name: &'static str, settings: &Pages) -> File {
     let mut text = File::find(name).map(|file| file.text.to_string()).unwrap_or_default();
-    let link = |name| format!("<link rel=\"modulepreload\" href=\"/web/{name}\">\n");
+    let link = |name: &str| html! { link rel="modulepreload" href={ "/web/" (name) }; "\n" }.into_string();
     text = text
         .replace("</head>", &format!("{}</head>", modules(&text).into_iter().map(link).collect::<String>()));
     // The door's service worker stores the console's files under their plain names.
@@ -149,8 +150,8 @@ fn filled(name: &'static str, settings: &Pages) -> File {
         ("colour", &settings.colour),
         ("logo", if settings.logo.is_empty() { "" } else { LOGO }),
     ] {
-        let meta = |value: &str| format!("<meta name=\"usher-{name}\" content=\"{value}\">");
-        text = text.replace(&meta(""), &meta(&value.replace('&', "&amp;").replace('"', "&quot;")));
+        let meta = |value: &str| html! { meta name={ "usher-" (name) } content=(value); }.into_string();
+        text = text.replace(&meta(""), &meta(value));
     }
     File::new(name, HTML, text)
 }
@@ -357,7 +358,7 @@ mod tests {
         let url = "https://shop.example/pay?a=\"><script>&hold={hold}".to_owned();
         let page =
             filled("waiting-room/waiting-room.html", &Pages { payment_url: url, ..Pages::default() }).text;
-        let written = "content=\"https://shop.example/pay?a=&quot;><script>&amp;hold={hold}\"";
+        let written = "content=\"https://shop.example/pay?a=&quot;&gt;&lt;script&gt;&amp;hold={hold}\"";
         assert!(
             page.contains(written) && page.contains("name=\"usher-continue-url\" content=\"\""),
             "{page}"

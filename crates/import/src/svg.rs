@@ -2,7 +2,8 @@
 
 use std::fmt::Write as _;
 
-use usher_events::plan::{Area, Plan, Point, Size};
+use maud::{Markup, html};
+use usher_events::plan::{Area, Plan, Point};
 
 use super::drawing::{Drawn, categories, kind_name};
 
@@ -32,78 +33,71 @@ pub(super) fn draw(plan: &Plan) -> String {
     let most = |of: fn(&Point) -> f64| taken.iter().map(of).fold(f64::NEG_INFINITY, f64::max) + MARGIN;
     let (left, top) = (least(|at| at.x), least(|at| at.y));
     let (width, height) = (most(|at| at.x) - left, most(|at| at.y) - top);
-    let mut svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" viewBox=\"{left} {top} {width} {height}\">\n\
-         <title>{}</title>\n",
-        escaped(&plan.seating.name)
-    );
-    for zone in &plan.seating.zones {
-        for area in &zone.areas {
-            add_area(&mut svg, zone.position, area);
+    // maud writes void elements without a slash, so every element here has a body to keep the XML well-formed.
+    let svg = html! {
+        svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox={ (left) " " (top) " " (width) " " (height) } {
+            "\n" title { (plan.seating.name) } "\n"
+            @for zone in &plan.seating.zones {
+                @for area in &zone.areas { (draw_area(zone.position, area)) "\n" }
+            }
+            @for (row, seat) in &seats { (draw_seat(plan, row, seat)) "\n" }
         }
-    }
-    for (row, seat) in &seats {
-        add(&mut svg, plan, row, seat);
-    }
-    svg.push_str("</svg>\n");
-    svg
+        "\n"
+    };
+    svg.into_string().replace(is_unprintable, "\u{fffd}")
 }
 
-fn add(svg: &mut String, plan: &Plan, row: &str, drawn: &Drawn<'_>) {
+/// Control characters and noncharacters, most of which XML cannot represent even when escaped.
+fn is_unprintable(c: char) -> bool {
+    c.is_control() && c != '\n' || matches!(c, '\u{fffe}' | '\u{ffff}')
+}
+
+fn draw_seat(plan: &Plan, row: &str, drawn: &Drawn<'_>) -> Markup {
     let (x, y, colour) = (drawn.x, drawn.y, colour(plan, &drawn.seat.category));
     let fill = if drawn.blocked.is_some() { "none" } else { colour.as_str() };
-    // Special seats are told apart by their shape, too.
-    let shape = match drawn.kind {
-        Some(_) => {
-            let (x, y, side) = (x - RADIUS, y - RADIUS, RADIUS * 2.0);
-            format!("<rect x=\"{x}\" y=\"{y}\" width=\"{side}\" height=\"{side}\"")
+    let (label, side) = (html! { title { (title(row, drawn)) } }, RADIUS * 2.0);
+    html! {
+        // Special seats differ in shape, too.
+        @if drawn.kind.is_some() {
+            rect x=(x - RADIUS) y=(y - RADIUS) width=(side) height=(side) fill=(fill) stroke=(colour) { (label) }
+        } @else {
+            circle cx=(x) cy=(y) r=(RADIUS) fill=(fill) stroke=(colour) { (label) }
         }
-        None => format!("<circle cx=\"{x}\" cy=\"{y}\" r=\"{RADIUS}\""),
-    };
-    let title = escaped(&title(row, drawn));
-    let _ = writeln!(svg, "{shape} fill=\"{fill}\" stroke=\"{colour}\"><title>{title}</title>{}", end(drawn));
+    }
 }
 
-/// What the plan draws beside its seats, behind them.
-fn add_area(svg: &mut String, from: Point, area: &Area) {
-    let (x, y, rotation) = (from.x + area.position.x, from.y + area.position.y, area.rotation);
-    let plain =
-        |colour: &str, other: &str| if is_plain(colour) { colour.to_owned() } else { other.to_owned() };
-    let colours = format!(
-        "fill=\"{}\" stroke=\"{}\"",
-        plain(&area.color, "#dddddd"),
-        plain(&area.border_color, "none")
-    );
-    let shape = match (&area.rectangle, &area.circle, &area.ellipse, &area.polygon) {
-        (Some(Size { width, height }), ..) if area.shape == "rectangle" => {
-            format!("<rect width=\"{width}\" height=\"{height}\" {colours}/>")
+/// A shape or label of the plan, drawn behind the seats.
+fn draw_area(from: Point, area: &Area) -> Markup {
+    let (x, y) = (from.x + area.position.x, from.y + area.position.y);
+    let (fill, stroke) = (plain_or(&area.color, "#dddddd"), plain_or(&area.border_color, "none"));
+    html! {
+        g transform={ "translate(" (x) " " (y) ") rotate(" (area.rotation) ")" } {
+            @match (area.shape.as_str(), &area.rectangle, &area.circle, &area.ellipse, &area.polygon) {
+                ("rectangle", Some(size), ..) => {
+                    rect width=(size.width) height=(size.height) fill=(fill) stroke=(stroke) {}
+                }
+                ("circle", _, Some(circle), ..) => { circle r=(circle.radius) fill=(fill) stroke=(stroke) {} }
+                ("ellipse", .., Some(ellipse), _) => {
+                    ellipse rx=(ellipse.radius.x) ry=(ellipse.radius.y) fill=(fill) stroke=(stroke) {}
+                }
+                ("polygon", .., Some(polygon)) => {
+                    polygon points={ @for at in &polygon.points { (at.x) "," (at.y) " " } }
+                        fill=(fill) stroke=(stroke) {}
+                }
+                _ => {}
+            }
+            @if let Some(label) = area.text.as_ref().filter(|label| !label.text.is_empty()) {
+                text x=(label.position.x) y=(label.position.y) font-size=(label.size.unwrap_or(16.0))
+                    fill=(plain_or(&label.color, "#333333")) text-anchor="middle" dominant-baseline="central" {
+                    (label.text)
+                }
+            }
         }
-        (_, Some(circle), ..) if area.shape == "circle" => {
-            format!("<circle r=\"{}\" {colours}/>", circle.radius)
-        }
-        (.., Some(ellipse), _) if area.shape == "ellipse" => {
-            format!("<ellipse rx=\"{}\" ry=\"{}\" {colours}/>", ellipse.radius.x, ellipse.radius.y)
-        }
-        (.., Some(polygon)) if area.shape == "polygon" => {
-            let points = polygon.points.iter().map(|at| format!("{},{}", at.x, at.y)).collect::<Vec<_>>();
-            format!("<polygon points=\"{}\" {colours}/>", points.join(" "))
-        }
-        _ => String::new(),
-    };
-    let text = area.text.as_ref().filter(|text| !text.text.is_empty()).map(|text| {
-        let Point { x, y } = text.position;
-        let (size, colour) = (text.size.unwrap_or(16.0), plain(&text.color, "#333333"));
-        let said = escaped(&text.text);
-        format!(
-            "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" fill=\"{colour}\" text-anchor=\"middle\" dominant-baseline=\"central\">{said}</text>"
-        )
-    });
-    let text = text.unwrap_or_default();
-    let _ = writeln!(svg, "<g transform=\"translate({x} {y}) rotate({rotation})\">{shape}{text}</g>");
+    }
 }
 
-fn end(drawn: &Drawn<'_>) -> &'static str {
-    if drawn.kind.is_some() { "</rect>" } else { "</circle>" }
+fn plain_or<'a>(colour: &'a str, fallback: &'a str) -> &'a str {
+    if is_plain(colour) { colour } else { fallback }
 }
 
 fn title(row: &str, drawn: &Drawn<'_>) -> String {
@@ -118,7 +112,7 @@ fn title(row: &str, drawn: &Drawn<'_>) -> String {
         let _ = write!(title, ", {}", kind_name(kind));
     }
     if let Some(at) = drawn.opens_at {
-        let _ = write!(title, ", sold from {at} on");
+        let _ = write!(title, ", on sale from {at}");
     }
     if let Some(reason) = drawn.blocked {
         let _ = write!(title, ", blocked: {reason}");
@@ -136,22 +130,6 @@ fn colour(plan: &Plan, category: &str) -> String {
 fn is_plain(colour: &str) -> bool {
     let hex = colour.strip_prefix('#');
     hex.is_some_and(|hex| matches!(hex.len(), 3 | 6) && hex.bytes().all(|byte| byte.is_ascii_hexdigit()))
-}
-
-fn escaped(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            // XML has no way to say them.
-            c if c.is_control() => escaped.push('\u{fffd}'),
-            c => escaped.push(c),
-        }
-    }
-    escaped
 }
 
 #[cfg(test)]
@@ -173,5 +151,12 @@ mod tests {
         }
         assert!(!svg.contains("\"/>"), "a colour is a colour: {svg}");
         assert!(svg.contains("viewBox=\"11 -14 148 78\""), "{svg}");
+    }
+
+    #[test]
+    fn characters_that_xml_forbids_are_replaced() {
+        let mut plan = hall();
+        plan.seating.name = "a\u{1}b\u{ffff}".to_owned();
+        assert!(draw(&plan).contains("<title>a\u{fffd}b\u{fffd}</title>"));
     }
 }

@@ -102,7 +102,7 @@ fn publish(report: &Report, options: &Options) -> Result<(), String> {
         write(file, json()?)?;
     }
     match &options.html {
-        Some(file) => write(file, report::html(report).map_err(|error| error.to_string())?),
+        Some(file) => write(file, report::html(report)),
         None => Ok(()),
     }
 }

@@ -3,6 +3,7 @@
 use axum::body::Body;
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use maud::{DOCTYPE, PreEscaped, html};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use usher_http::problem::Problem;
 
@@ -11,7 +12,7 @@ use super::room::Status;
 use super::site::Site;
 
 pub(super) const NO_STORE: HeaderValue = HeaderValue::from_static("no-store");
-const PAGE: &str = include_str!("page.html");
+const STYLE: &str = include_str!("page.css");
 const SCRIPT: &str = include_str!("../../../../web/waiting-room/gate-entry.js");
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'unsafe-inline'; connect-src 'self'; \
     base-uri 'none'; frame-ancestors 'none'";
@@ -86,19 +87,31 @@ pub(super) fn entry_script() -> Response {
 }
 
 fn page([english, korean]: [&str; 2], retry_url: &str, is_entry: bool) -> Response {
-    let (script, hidden) =
-        if is_entry { (r#"<script type="module" src="enter.js"></script>"#, " hidden") } else { ("", "") };
-    let html = PAGE
-        .replace("{script}", script)
-        .replace("{hidden}", hidden)
-        .replace("{english}", english)
-        .replace("{korean}", korean)
-        .replace("{retry_url}", &retry_url.replace('&', "&amp;").replace('"', "&quot;"));
+    let page = html! {
+        (DOCTYPE)
+        html lang="en" {
+            head {
+                meta charset="utf-8";
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                meta name="color-scheme" content="light dark";
+                title { "Waiting room · 대기실" }
+                style { (PreEscaped(STYLE)) }
+                @if is_entry { script type="module" src="enter.js" {} }
+            }
+            body {
+                main hidden[is_entry] {
+                    h1 { (english) }
+                    p lang="ko" { (korean) }
+                    a href=(retry_url) { "Try again · " span lang="ko" { "다시 시도" } }
+                }
+            }
+        }
+    };
     let headers = [
         (header::CONTENT_TYPE, "text/html; charset=utf-8"),
         (header::CACHE_CONTROL, "no-store"),
         (header::CONTENT_SECURITY_POLICY, POLICY),
         (header::REFERRER_POLICY, "no-referrer"),
     ];
-    (headers, html).into_response()
+    (headers, page.into_string()).into_response()
 }

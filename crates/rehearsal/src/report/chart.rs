@@ -1,6 +1,6 @@
 //! Charts as inline SVG: lines over time, and points.
 
-use std::fmt::{self, Write};
+use maud::{Markup, html};
 
 /// The drawing's size, in its own units.
 const WIDTH: f64 = 480.0;
@@ -33,74 +33,62 @@ pub(super) struct Chart {
 
 impl Chart {
     /// The chart with its title and legend.
-    pub(super) fn draw(&self, out: &mut String) -> fmt::Result {
+    pub(super) fn draw(&self) -> Markup {
         let all = || self.series.iter().flat_map(|series| &series.points);
         let far = all().map(|point| point.0).fold(0.0, f64::max);
         let high = all().map(|point| point.1).chain(self.level.map(|level| level.1)).fold(0.0, f64::max);
         let (far, high) = if self.scattered { (far.max(high), far.max(high)) } else { (far, high) };
         let (x, y) = (Axis::new(far, LEFT, WIDTH - RIGHT), Axis::new(high, HEIGHT - BOTTOM, TOP));
-        writeln!(out, "<figure><figcaption><h3>{}</h3><p class=\"legend\">", self.title)?;
-        for (at, series) in self.series.iter().enumerate() {
-            write!(out, "<span><i class=\"c{at}\"></i>{}</span> ", series.name)?;
-        }
-        if let Some((name, _)) = self.level {
-            write!(out, "<span><i class=\"level\"></i>{name}</span>")?;
-        }
-        writeln!(out, "</p></figcaption>")?;
-        writeln!(out, "<svg viewBox=\"0 0 {WIDTH} {HEIGHT}\" role=\"img\" aria-label=\"{}\">", self.title)?;
-        self.axes(out, &x, &y)?;
-        if self.scattered {
-            let (end_x, end_y) = (x.at(x.end), y.at(x.end));
-            let (from_x, from_y) = (x.at(0.0), y.at(0.0));
-            writeln!(out, "<path class=\"level\" d=\"M{from_x:.1} {from_y:.1}L{end_x:.1} {end_y:.1}\"/>")?;
-        }
-        if let Some((_, level)) = self.level {
-            let (from, to, at) = (x.at(0.0), x.at(x.end), y.at(level));
-            writeln!(out, "<path class=\"level\" d=\"M{from:.1} {at:.1}H{to:.1}\"/>")?;
-        }
-        for (at, series) in self.series.iter().enumerate() {
-            if self.scattered {
-                write!(out, "<path class=\"dots c{at}\" d=\"")?;
-                for (px, py) in &series.points {
-                    write!(out, "M{:.1} {:.1}h0", x.at(*px), y.at(*py))?;
+        let point = |(across, up): (f64, f64)| format!("{:.1} {:.1}", x.at(across), y.at(up));
+        html! {
+            figure {
+                figcaption {
+                    h3 { (self.title) }
+                    p.legend {
+                        @for (at, series) in self.series.iter().enumerate() {
+                            span { i class={ "c" (at) } {} (series.name) } " "
+                        }
+                        @if let Some((name, _)) = self.level { span { i.level {} (name) } }
+                    }
                 }
-            } else {
-                write!(out, "<path class=\"line c{at}\" d=\"")?;
-                for (nth, (px, py)) in series.points.iter().enumerate() {
-                    write!(out, "{}{:.1} {:.1}", if nth == 0 { 'M' } else { 'L' }, x.at(*px), y.at(*py))?;
+                svg viewBox=(format!("0 0 {WIDTH} {HEIGHT}")) role="img" aria-label=(self.title) {
+                    (self.axes(&x, &y))
+                    @if self.scattered {
+                        path.level d={ "M" (point((0.0, 0.0))) "L" (point((x.end, x.end))) } {}
+                    }
+                    @if let Some((_, level)) = self.level {
+                        path.level d={ "M" (point((0.0, level))) "L" (point((x.end, level))) } {}
+                    }
+                    @for (at, series) in self.series.iter().enumerate() {
+                        @let points = series.points.iter().copied().map(point);
+                        @if self.scattered {
+                            path class={ "dots c" (at) } d={ @for dot in points { "M" (dot) "h0" } } {}
+                        } @else {
+                            path class={ "line c" (at) }
+                                d={ @for (nth, to) in points.enumerate() { (if nth == 0 { "M" } else { "L" }) (to) } } {}
+                        }
+                    }
                 }
             }
-            writeln!(out, "\"/>")?;
         }
-        writeln!(out, "</svg></figure>")
     }
 
-    fn axes(&self, out: &mut String, x: &Axis, y: &Axis) -> fmt::Result {
-        for value in y.ticks() {
-            let (at, end) = (y.at(value), WIDTH - RIGHT);
-            writeln!(out, "<path class=\"grid\" d=\"M{LEFT} {at:.1}H{end}\"/>")?;
-            let unit = if value >= y.end { self.unit } else { "" };
-            writeln!(
-                out,
-                "<text x=\"{}\" y=\"{:.1}\" class=\"y\">{}{unit}</text>",
-                LEFT - 6.0,
-                at + 4.0,
-                short(value)
-            )?;
+    fn axes(&self, x: &Axis, y: &Axis) -> Markup {
+        html! {
+            @for value in y.ticks() {
+                @let at = y.at(value);
+                path.grid d=(format!("M{LEFT} {at:.1}H{}", WIDTH - RIGHT)) {}
+                text.y x=(LEFT - 6.0) y=(format!("{:.1}", at + 4.0)) {
+                    (short(value)) @if value >= y.end { (self.unit) }
+                }
+            }
+            @for value in x.ticks() {
+                @let is_last = value >= x.end;
+                text.x.last[is_last] x=(format!("{:.1}", x.at(value))) y=(HEIGHT - 8.0) {
+                    (short(value)) @if is_last { (self.along) }
+                }
+            }
         }
-        let below = HEIGHT - 8.0;
-        for value in x.ticks() {
-            let last = value >= x.end;
-            let unit = if last { self.along } else { "" };
-            let class = if last { "x last" } else { "x" };
-            writeln!(
-                out,
-                "<text x=\"{:.1}\" y=\"{below}\" class=\"{class}\">{}{unit}</text>",
-                x.at(value),
-                short(value)
-            )?;
-        }
-        Ok(())
     }
 }
 
@@ -168,9 +156,10 @@ mod tests {
         let series = vec![Series { name: "waiting", points }];
         let level = Some(("capacity", 900.0));
         let chart = Chart { title: "The line", unit: "", along: " s", series, level, scattered: false };
-        let mut drawn = String::new();
-        chart.draw(&mut drawn).unwrap();
-        let path = drawn.lines().find(|line| line.contains("line c0")).unwrap();
-        assert_eq!(path, "<path class=\"line c0\" d=\"M58.0 211.4L264.0 70.6L470.0 212.0\"/>");
+        let drawn = chart.draw().into_string();
+        assert!(
+            drawn.contains("<path class=\"line c0\" d=\"M58.0 211.4L264.0 70.6L470.0 212.0\">"),
+            "{drawn}"
+        );
     }
 }

@@ -1,6 +1,6 @@
-//! The report as one page that needs nothing else: no script, no other file.
+//! The report as a self-contained page without scripts.
 
-use std::fmt::{self, Write};
+use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::chart::{Chart, Series};
 use super::text::name;
@@ -11,127 +11,123 @@ use crate::tally::{Quantiles, Second};
 const POINTS: usize = 240;
 
 /// The report as a page.
-pub(crate) fn html(report: &Report) -> Result<String, fmt::Error> {
-    let mut page = String::with_capacity(64 * 1024);
-    write(&mut page, report)?;
-    Ok(page)
-}
-
-fn write(out: &mut String, report: &Report) -> fmt::Result {
-    let played = &report.rehearsed;
-    let title = format!("Rehearsal of {}", escaped(&played.opening));
-    writeln!(
-        out,
-        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\n\
-         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\">\n\
-         <title>{title}</title>\n<style>\n{}</style></head>\n<body><main>\n<h1>{title}</h1>",
-        include_str!("page.css")
-    )?;
-    let at = played.at.as_deref().map_or("on an usher that was started for it".to_owned(), escaped);
-    writeln!(
-        out,
-        "<p class=\"soft\">{} visitors, seed {}, {at}; began {} and took {:.0} s. Arrivals over {} s, capacity {}, \
-         {} admissions a minute, {} seats, {} confirm. usher {}.</p>",
-        grouped(played.visitors.into()),
-        played.seed,
-        escaped(&played.began),
-        played.took_s,
-        played.over_s,
-        grouped(played.capacity.into()),
-        grouped(played.per_minute.into()),
-        grouped(played.seats.into()),
-        if played.merchant_confirms { "merchants" } else { "visitors" },
-        report.usher,
-    )?;
-    for note in &played.notes {
-        writeln!(out, "<p><b>Note:</b> {}</p>", escaped(note))?;
-    }
-    verdict(out, &report.verdict)?;
-    figures(out, report)?;
-    if let Some(got) = &report.shares {
-        shares(out, got)?;
-    }
-    writeln!(out, "<h2>As it went</h2><div class=\"charts\">")?;
-    for chart in charts(report) {
-        chart.draw(out)?;
-    }
-    writeln!(out, "</div>")?;
-    requests(out, report)?;
-    if let Some(judged) = &report.estimates {
-        estimates(out, judged)?;
-    }
-    writeln!(out, "<div class=\"columns\">")?;
-    endings(out, report)?;
-    refusals(out, &report.requests)?;
-    load(out, &report.load)?;
-    writeln!(out, "</div></main></body></html>")
-}
-
-fn verdict(out: &mut String, verdict: &Verdict) -> fmt::Result {
-    let (class, says) = match verdict.held {
-        Some(true) => ("held", "Every rule held"),
-        Some(false) => ("broken", "A rule was broken"),
-        None => ("none", "The verdict is not given"),
+pub(crate) fn html(report: &Report) -> String {
+    let title = format!("Rehearsal of {}", report.rehearsed.opening);
+    let page = html! {
+        (DOCTYPE)
+        html lang="en" {
+            head {
+                meta charset="utf-8";
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'";
+                title { (title) }
+                style { (PreEscaped(include_str!("page.css"))) }
+            }
+            body {
+                main {
+                    h1 { (title) }
+                    (setup(report))
+                    (verdict(&report.verdict))
+                    (figures(report))
+                    @if let Some(got) = &report.shares { (shares(got)) }
+                    h2 { "Timeline" }
+                    div.charts { @for chart in charts(report) { (chart.draw()) } }
+                    (requests(report))
+                    @if let Some(judged) = &report.estimates { (estimates(judged)) }
+                    div.columns { (outcomes(report)) (refusals(&report.requests)) (load(&report.load)) }
+                }
+            }
+        }
     };
-    writeln!(out, "<section class=\"verdict {class}\"><p>{says}</p>")?;
-    if verdict.held.is_none() {
-        return writeln!(out, "<p>{}</p></section>", escaped(&verdict.source));
-    }
-    writeln!(out, "<ul class=\"rules\">")?;
-    for rule in &verdict.rules {
-        match rule.finding.broken {
-            0 => write!(out, "<li class=\"held\"><b>✓</b>{}", rule.says)?,
-            times => write!(out, "<li class=\"broken\"><b>✗</b>{}: broken {times} times", rule.says)?,
-        }
-        for example in &rule.finding.examples {
-            write!(out, "<code>{}</code>", escaped(example))?;
-        }
-        writeln!(out, "</li>")?;
-    }
-    writeln!(
-        out,
-        "</ul><p class=\"soft\">Looked up in {}, by code that shares nothing with the writer's: {} records ({} void), \
-         {} acknowledgements, at most {} admitted or inside at once.</p></section>",
-        escaped(&verdict.source),
-        grouped(verdict.records),
-        grouped(verdict.void),
-        grouped(verdict.acknowledged),
-        grouped(verdict.totals.most_in_window.into()),
-    )
+    page.into_string()
 }
 
-fn figures(out: &mut String, report: &Report) -> fmt::Result {
+fn setup(report: &Report) -> Markup {
+    let played = &report.rehearsed;
+    html! {
+        p.soft {
+            (grouped(played.visitors.into())) " visitors, seed " (played.seed) ", "
+            (played.at.as_deref().unwrap_or("on a temporary server"))
+            "; started " (played.began) " and took " (format!("{:.0}", played.took_s)) " s. "
+            "Arrivals over " (played.over_s) " s, capacity " (grouped(played.capacity.into())) ", "
+            (grouped(played.per_minute.into())) " admissions a minute, " (grouped(played.seats.into())) " seats, "
+            "bookings confirmed by " (if played.merchant_confirms { "merchants" } else { "visitors" })
+            ". usher " (report.usher) "."
+        }
+        @for note in &played.notes { p { b { "Note:" } " " (note) } }
+    }
+}
+
+fn verdict(verdict: &Verdict) -> Markup {
+    let Some(held) = verdict.held else {
+        return html! { section.verdict.none { p { "No verdict" } p { (verdict.source) } } };
+    };
+    html! {
+        section.verdict.held[held].broken[!held] {
+            p { @if held { "Every rule held" } @else { "A rule was broken" } }
+            ul.rules {
+                @for rule in &verdict.rules {
+                    @let times = rule.finding.broken;
+                    li class=(if times == 0 { "held" } else { "broken" }) {
+                        @match times {
+                            0 => { b { "✓" } (rule.says) }
+                            1 => { b { "✗" } (rule.says) ": broken once" }
+                            _ => { b { "✗" } (rule.says) ": broken " (times) " times" }
+                        }
+                        @for example in &rule.finding.examples { code { (example) } }
+                    }
+                }
+            }
+            p.soft {
+                "Checked against " (verdict.source) " by code that is independent of the writer: "
+                (grouped(verdict.records)) " records (" (grouped(verdict.void)) " void), "
+                (grouped(verdict.acknowledged)) " acknowledgements, at most "
+                (grouped(verdict.totals.most_in_window.into())) " visitors admitted or inside at once."
+            }
+        }
+    }
+}
+
+fn figures(report: &Report) -> Markup {
     let (requests, totals) = (&report.requests, &report.verdict.totals);
-    writeln!(out, "<dl class=\"figures\">")?;
-    let mut figure = |what: &str, value: String| writeln!(out, "<div><dt>{what}</dt><dd>{value}</dd></div>");
-    figure("answers", grouped(requests.answers))?;
-    figure("answers a second, at most", grouped(requests.most_per_s.into()))?;
-    if report.verdict.held.is_some() {
-        figure("entered the seat window", grouped(totals.entered))?;
-        figure("seats booked", grouped(totals.booked))?;
+    let figure = |what: &str, value: String| html! { div { dt { (what) } dd { (value) } } };
+    html! {
+        dl.figures {
+            (figure("responses", grouped(requests.answers)))
+            (figure("peak responses per second", grouped(requests.most_per_s.into())))
+            @if report.verdict.held.is_some() {
+                (figure("entered the seat window", grouped(totals.entered)))
+                (figure("seats booked", grouped(totals.booked)))
+            }
+            @if let Some(times) = report.admitted_to_entered {
+                (figure("admission to entry, median", seconds(times.p50_ms)))
+            }
+            @if let Some(estimates) = &report.estimates {
+                (figure("waits within their estimate", format!("{:.0} %", estimates.all.within_percent)))
+            }
+            (figure("failed requests", grouped(requests.unanswered)))
+        }
     }
-    if let Some(times) = report.admitted_to_entered {
-        figure("admitted until entered, half of them", seconds(times.p50_ms))?;
-    }
-    if let Some(estimates) = &report.estimates {
-        figure("turns within their estimate", format!("{:.0} %", estimates.all.within_percent))?;
-    }
-    figure("no proper answer", grouped(requests.unanswered))?;
-    writeln!(out, "</dl>")
 }
 
-fn shares(out: &mut String, shares: &Shares) -> fmt::Result {
-    let headings = shares.headings().join("</th><th>");
-    writeln!(
-        out,
-        "<h2>Who got what</h2><div class=\"wide\"><table><tr><th>who</th><th>{headings}</th></tr>"
-    )?;
-    for (group, share) in &shares.groups {
-        let figures = share.figures().map(grouped).join("</td><td>");
-        writeln!(out, "<tr><td>{}</td><td>{figures}</td></tr>", name(group))?;
+fn headings(names: &[&str]) -> Markup {
+    html! { tr { @for name in names { th { (name) } } } }
+}
+
+fn row(label: &str, cells: impl IntoIterator<Item = String>) -> Markup {
+    html! { tr { td { (label) } @for cell in cells { td { (cell) } } } }
+}
+
+fn shares(shares: &Shares) -> Markup {
+    html! {
+        h2 { "Who got what" }
+        div.wide {
+            table {
+                tr { th { "group" } @for heading in shares.headings() { th { (heading) } } }
+                @for (group, share) in &shares.groups { (row(&name(group), share.figures().map(grouped))) }
+            }
+        }
     }
-    writeln!(out, "</table></div>")
 }
 
 fn charts(report: &Report) -> Vec<Chart> {
@@ -145,7 +141,7 @@ fn charts(report: &Report) -> Vec<Chart> {
     let capacity = f64::from(report.rehearsed.capacity);
     let mut charts = vec![
         chart(
-            "The line",
+            "Queue",
             "",
             vec![
                 series("in the lobby", |second| second.gauges.lobby.into()),
@@ -156,7 +152,7 @@ fn charts(report: &Report) -> Vec<Chart> {
         Chart {
             level: Some(("capacity", capacity)),
             ..chart(
-                "The seat window",
+                "Seat window",
                 "",
                 vec![
                     series("admitted or inside", |second| {
@@ -167,18 +163,18 @@ fn charts(report: &Report) -> Vec<Chart> {
             )
         },
         chart(
-            "Answers a second",
+            "Responses per second",
             "",
             vec![
                 series("all", |second| second.answers.into()),
-                series("to commands", |second| second.commands.into()),
+                series("commands", |second| second.commands.into()),
                 series("failures", |second| second.failures.into()),
             ],
         ),
         chart(
-            "How long answers took",
+            "Latency",
             " ms",
-            vec![series("99 of 100", |second| second.p99_ms), series("half", |second| second.p50_ms)],
+            vec![series("p99", |second| second.p99_ms), series("median", |second| second.p50_ms)],
         ),
         chart(
             "Seats",
@@ -190,9 +186,9 @@ fn charts(report: &Report) -> Vec<Chart> {
         ),
     ];
     if let Some(estimates) = &report.estimates {
-        let points = vec![Series { name: "one visitor, once", points: estimates.points.clone() }];
+        let points = vec![Series { name: "one estimate", points: estimates.points.clone() }];
         let level = None;
-        let (title, along) = ("Told wait (across) and true wait (up)", " s");
+        let (title, along) = ("Estimated wait (x) and actual wait (y)", " s");
         charts.push(Chart { title, unit: " s", along, series: points, level, scattered: true });
     }
     if report.seconds.iter().any(|second| second.memory_mib.is_some()) {
@@ -227,106 +223,105 @@ fn condensed(seconds: &[Second]) -> Vec<Second> {
     seconds.chunks(every).map(one).collect()
 }
 
-fn quantiles(out: &mut String, what: &str, times: &Quantiles, more: &str) -> fmt::Result {
-    writeln!(
-        out,
-        "<tr><td>{what}</td><td>{}</td>{more}<td>{:.1}</td><td>{:.1}</td><td>{:.1}</td><td>{:.1}</td></tr>",
-        grouped(times.count),
-        times.p50_ms,
-        times.p95_ms,
-        times.p99_ms,
-        times.max_ms
-    )
+fn quantiles(what: &str, times: &Quantiles, per_s: Option<f64>) -> Markup {
+    let decimal = |value: f64| format!("{value:.1}");
+    let counts = [grouped(times.count), per_s.map(decimal).unwrap_or_default()];
+    row(what, counts.into_iter().chain([times.p50_ms, times.p95_ms, times.p99_ms, times.max_ms].map(decimal)))
 }
 
-fn requests(out: &mut String, report: &Report) -> fmt::Result {
-    writeln!(
-        out,
-        "<h2>Requests, as visitors felt them</h2><div class=\"wide\"><table><tr><th>what</th><th>count</th>\
-         <th>a second</th><th>p50 ms</th><th>p95 ms</th><th>p99 ms</th><th>max ms</th></tr>"
-    )?;
-    for kind in &report.requests.by_kind {
-        quantiles(out, kind.name, &kind.times, &format!("<td>{:.1}</td>", kind.per_s))?;
-    }
-    for (what, times) in [
-        ("admitted until known", report.admitted_to_known),
-        ("admitted until entered", report.admitted_to_entered),
-    ] {
-        if let Some(times) = times {
-            quantiles(out, what, &times, "<td></td>")?;
+fn requests(report: &Report) -> Markup {
+    let delays = [
+        ("admission to notice", report.admitted_to_known),
+        ("admission to entry", report.admitted_to_entered),
+    ];
+    html! {
+        h2 { "Latency as seen by visitors" }
+        div.wide {
+            table {
+                (headings(&["request", "count", "per second", "p50 ms", "p95 ms", "p99 ms", "max ms"]))
+                @for kind in &report.requests.by_kind { (quantiles(kind.name, &kind.times, Some(kind.per_s))) }
+                @for (what, times) in delays {
+                    @if let Some(times) = times { (quantiles(what, &times, None)) }
+                }
+            }
         }
     }
-    writeln!(out, "</table></div>")
 }
 
-fn estimates(out: &mut String, estimates: &Estimates) -> fmt::Result {
-    writeln!(
-        out,
-        "<h2>What visitors were told of their turn</h2><div class=\"wide\"><table><tr><th>the turn was</th>\
-         <th>estimates</th><th>within bounds</th><th>off by: half</th><th>nine of ten</th></tr>"
-    )?;
-    for judged in estimates.by_wait.iter().chain([&estimates.all]) {
+fn estimates(estimates: &Estimates) -> Markup {
+    let waits = estimates.by_wait.iter().chain([&estimates.all]).map(|judged| {
         let what = match judged.to_s {
-            Some(to) => format!("{:.0} to {to:.0} s ahead", judged.from_s),
-            None if judged.from_s > 0.0 => format!("over {:.0} s ahead", judged.from_s),
+            Some(to) => format!("{:.0} to {to:.0} s", judged.from_s),
+            None if judged.from_s > 0.0 => format!("over {:.0} s", judged.from_s),
             None => "all".to_owned(),
         };
-        writeln!(
-            out,
-            "<tr><td>{what}</td><td>{}</td><td>{:.0} %</td><td>{:.1} s</td><td>{:.1} s</td></tr>",
-            grouped(judged.count as u64),
-            judged.within_percent,
-            judged.median_error_s,
-            judged.p90_error_s
-        )?;
+        let [median, p90] = [judged.median_error_s, judged.p90_error_s].map(|error| format!("{error:.1} s"));
+        row(&what, [grouped(judged.count as u64), format!("{:.0} %", judged.within_percent), median, p90])
+    });
+    let chances = estimates.chances.iter().map(|chance| {
+        let cells = [grouped(chance.count as u64), format!("{:.0} %", chance.found_percent)];
+        row(&format!("{} in 10", chance.in_ten), cells)
+    });
+    html! {
+        h2 { "Accuracy of estimates" }
+        div.wide {
+            table {
+                (headings(&["actual wait", "estimates", "within bounds", "median error", "p90 error"]))
+                @for wait in waits { (wait) }
+            }
+            table {
+                (headings(&["estimated chance of a seat", "visitors", "found a free seat"]))
+                @for chance in chances { (chance) }
+            }
+        }
     }
-    writeln!(
-        out,
-        "</table><table><tr><th>told chance of a seat</th><th>visitors</th><th>found one free</th></tr>"
-    )?;
-    for chance in &estimates.chances {
-        let (count, found) = (grouped(chance.count as u64), chance.found_percent);
-        writeln!(out, "<tr><td>{} in 10</td><td>{count}</td><td>{found:.0} %</td></tr>", chance.in_ten)?;
-    }
-    writeln!(out, "</table></div>")
 }
 
-fn endings(out: &mut String, report: &Report) -> fmt::Result {
-    writeln!(out, "<section><h2>How it ended</h2><table>")?;
-    for (end, count) in &report.ends {
-        writeln!(out, "<tr><td>{}</td><td>{}</td></tr>", name(end), grouped(*count))?;
+fn outcomes(report: &Report) -> Markup {
+    html! {
+        section {
+            h2 { "Outcomes" }
+            table {
+                @for (end, count) in &report.ends { (row(&name(end), [grouped(*count)])) }
+                @if report.unfinished > 0 { (row("not finished", [grouped(report.unfinished)])) }
+            }
+        }
     }
-    if report.unfinished > 0 {
-        writeln!(out, "<tr><td>not finished</td><td>{}</td></tr>", grouped(report.unfinished))?;
-    }
-    writeln!(out, "</table></section>")
 }
 
-fn refusals(out: &mut String, requests: &Requests) -> fmt::Result {
-    writeln!(out, "<section><h2>Refusals</h2><table>")?;
-    for refusal in &requests.refusals {
-        let (reason, status) = (escaped(&refusal.reason), refusal.status);
-        writeln!(out, "<tr><td>{reason}</td><td>{status}</td><td>{}</td></tr>", grouped(refusal.count))?;
+fn refusals(requests: &Requests) -> Markup {
+    html! {
+        section {
+            h2 { "Refusals" }
+            table {
+                @for refusal in &requests.refusals {
+                    (row(&refusal.reason, [refusal.status.to_string(), grouped(refusal.count)]))
+                }
+                @for (why, count) in &requests.lost { (row(why, [String::new(), grouped(*count)])) }
+            }
+        }
     }
-    for (why, count) in &requests.lost {
-        writeln!(out, "<tr><td>{why}</td><td></td><td>{}</td></tr>", grouped(*count))?;
-    }
-    writeln!(out, "</table></section>")
 }
 
-fn load(out: &mut String, load: &Load) -> fmt::Result {
-    writeln!(out, "<section><h2>What it took</h2><table>")?;
-    let mut row = |what: &str, value: Option<f64>, unit: &str| match value {
-        Some(value) => writeln!(out, "<tr><td>{what}</td><td>{value:.0} {unit}</td></tr>"),
-        None => Ok(()),
-    };
-    row("usher's memory, at most", load.usher_memory_mib, "MiB")?;
-    row("usher's processor time", load.usher_processor_s, "s")?;
-    row("the rehearsal's memory, at most", load.own_memory_mib, "MiB")?;
-    row("the rehearsal's processor time", load.own_processor_s, "s")?;
-    row("of the times: waiting for its own connections, p99", Some(load.waited_for_connection.p99_ms), "ms")?;
-    row("the rehearsal was late, p99", Some(load.late.p99_ms), "ms")?;
-    writeln!(out, "</table></section>")
+fn load(load: &Load) -> Markup {
+    let rows = [
+        ("usher: peak memory", load.usher_memory_mib, "MiB"),
+        ("usher: CPU time", load.usher_processor_s, "s"),
+        ("rehearsal: peak memory", load.own_memory_mib, "MiB"),
+        ("rehearsal: CPU time", load.own_processor_s, "s"),
+        ("rehearsal: wait for a connection, p99", Some(load.waited_for_connection.p99_ms), "ms"),
+        ("rehearsal: scheduling delay, p99", Some(load.late.p99_ms), "ms"),
+    ];
+    html! {
+        section {
+            h2 { "Resource usage" }
+            table {
+                @for (what, value, unit) in rows {
+                    @if let Some(value) = value { (row(what, [format!("{value:.0} {unit}")])) }
+                }
+            }
+        }
+    }
 }
 
 fn seconds(ms: f64) -> String {
@@ -344,8 +339,4 @@ fn grouped(number: u64) -> String {
         text.push(digit);
     }
     text
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
