@@ -68,7 +68,7 @@ enum Role {
         #[command(subcommand)]
         act: Box<AuditAct>,
     },
-    /// Export an opening as tables for spreadsheets and analysis (see docs/analytics.md).
+    /// Export openings as tables for spreadsheets and analysis (see docs/analytics.md).
     Export(Box<usher_export::Options>),
     /// Generate a key, and print it with the settings to configure.
     Key {

@@ -14,7 +14,7 @@ use usher_export::schedule;
 use usher_http::server::{Gate, Readiness};
 use usher_log::Log;
 use usher_log::kafka::{self, KafkaLog};
-use usher_projector::analytics::{PostgresAnalytics, PostgresSeatEvents};
+use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::SeatNames;
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::dead_letter::{DeadLetter, DeadLetters};
@@ -61,7 +61,7 @@ struct Stores {
     queues: Arc<dyn Store>,
     bookings: Arc<dyn Store>,
     /// Beside the bookings.
-    others: [Arc<dyn Store>; 3],
+    others: [Arc<dyn Store>; 4],
     /// What the bookings and the others are in.
     database: Database,
 }
@@ -76,6 +76,7 @@ impl Stores {
                 Arc::new(PostgresHistory::new(pool.clone())),
                 Arc::new(PostgresAnalytics::new(pool.clone())),
                 Arc::new(PostgresSeatEvents::new(pool.clone())),
+                Arc::new(PostgresOutcomes::new(pool.clone())),
             ],
             database: pool,
         })

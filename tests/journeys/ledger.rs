@@ -20,7 +20,17 @@ use crate::shop::Shop;
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const PATIENCE: Duration = Duration::from_secs(120);
-const TABLES: [&str; 4] = ["sales_v1", "holds_v2", "sell_through_v2", "evenings_v1"];
+const TABLES: [&str; 9] = [
+    "sales_v1",
+    "holds_v2",
+    "sell_through_v2",
+    "evenings_v1",
+    "visitors_v1",
+    "bookings_v1",
+    "refunds_v1",
+    "check_ins_v1",
+    "showings_v1",
+];
 
 /// The HTTP API of one opening.
 #[derive(Clone)]
@@ -76,8 +86,8 @@ async fn sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
     let pool = sqlx::PgPool::connect(url).await.unwrap();
     let (partition, position) = as_of.split_once('.').unwrap();
     let caught_up = format!(
-        "SELECT count(*) = 2 FROM places
-         WHERE projection IN ('analytics', 'seat_events') AND partition = {partition} AND position >= {position}"
+        "SELECT count(*) = 3 FROM places
+         WHERE projection IN ('analytics', 'seat_events', 'outcomes') AND partition = {partition} AND position >= {position}"
     );
     let is_there =
         async || sqlx::query_scalar(sqlx::AssertSqlSafe(caught_up.clone())).fetch_one(&pool).await.unwrap();

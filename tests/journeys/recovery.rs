@@ -25,7 +25,8 @@ const CACHE_TABLES: &str = "
     settlements seat_steps refunds ticket_history operated archived_queues archived_tickets
     analytics.watermarks analytics.openings analytics.plans analytics.showings analytics.visitors
     analytics.holds analytics.sales analytics.refusals analytics.conflicts analytics.seat_events
-    analytics.plan_seats analytics.changes analytics.marks";
+    analytics.plan_seats analytics.changes analytics.marks analytics.outcome_marks analytics.statuses
+    analytics.refunds analytics.check_ins analytics.halls analytics.withheld";
 
 #[tokio::test]
 async fn every_table_is_backed_up_or_a_known_cache() {

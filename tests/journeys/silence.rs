@@ -16,7 +16,7 @@ use crate::way::Way;
 /// When polling gives up. A step is abandoned after 20 seconds.
 const PATIENCE: Duration = Duration::from_secs(120);
 /// The views in Postgres.
-const VIEWS: usize = 4;
+const VIEWS: usize = 5;
 
 /// Roles whose database falls silent when a view commits a visitor's joining;
 /// where that stands.
@@ -99,6 +99,8 @@ async fn a_projector_is_not_ready_over_empty_views_before_they_have_the_log() {
     let _permit = machine::beside_others().await;
     let mut place = Deployment::new().await;
     let way = place.detour("USHER_POSTGRES__URL");
+    // Each view of each partition keeps a silent connection, and the health check needs another.
+    place.tell(&[("USHER_POSTGRES__MAX_CONNECTIONS", "24".to_owned())]);
     let mut migrate = Process::start(&["migrate"], &place.environment);
     assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
     let command = Process::start(&["command"], &place.environment);

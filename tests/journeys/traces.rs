@@ -88,7 +88,7 @@ async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
     let records = log::read_all(&roles.log, PARTITIONS).await;
     let joined = records.iter().flatten().find(|stored| stored.record.headers.actor.starts_with("visitor:"));
     let command = joined.expect("the join is in the log").record.headers.command_id.0;
-    let views = ["queues", "bookings", "history", "analytics", "seat-events"];
+    let views = ["queues", "bookings", "history", "analytics", "seat-events", "outcomes"];
     let steps = collector.steps_of(command.as_bytes(), 2 + views.len()).await;
 
     let (_, request) = steps.iter().find(|(_, span)| span.name == "join").expect("the request is among them");
@@ -101,7 +101,7 @@ async fn a_join_is_followed_from_its_request_through_the_writer_to_each_view() {
     assert!(told.contains(&("usher-command", "writer")), "{told:?}");
     assert_eq!(
         told.iter().filter(|(who, what)| *who == "usher-projector" && what.starts_with("view ")).count(),
-        5
+        views.len()
     );
 
     let line = format!("trace_id={}", command.simple());

@@ -11,6 +11,7 @@ mod receipt;
 mod receipts;
 mod report;
 mod screens;
+pub mod several;
 pub mod verify_draw;
 mod watch;
 mod what_if;

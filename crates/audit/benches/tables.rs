@@ -9,9 +9,8 @@ mod crowd;
 
 use std::time::{Duration, Instant};
 
-use usher_audit::history::History;
 use usher_audit::judge::{Judge, Seen};
-use usher_audit::tables;
+use usher_audit::tables::Recorded;
 
 use crowd::{Log, VISITORS, most_memory_mib};
 
@@ -20,12 +19,12 @@ use crowd::{Log, VISITORS, most_memory_mib};
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() {
-    let (mut judge, mut history, mut took) = (Judge::default(), History::default(), Duration::ZERO);
+    let (mut judge, mut recorded, mut took) = (Judge::default(), Recorded::default(), Duration::ZERO);
     let mut log = Log::new(|records| {
         let begun = Instant::now();
         for stored in records {
             if let Seen::Counted(counted) = judge.see(0, stored).unwrap() {
-                history.see(&counted);
+                recorded.see(&counted);
             }
         }
         took += begun.elapsed();
@@ -33,7 +32,7 @@ fn main() {
     log.plays(1, VISITORS);
     let events = log.offset;
     println!("{events} events were read in {:.1} s; {} MiB at most", took.as_secs_f64(), most_memory_mib());
-    for table in tables::all(&history) {
+    for table in recorded.tables() {
         let (name, begun) = (table.name, Instant::now());
         let rows = table.rows.count();
         println!("{rows:>9} rows of {name} in {:.2} s", begun.elapsed().as_secs_f64());

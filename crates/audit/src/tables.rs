@@ -1,9 +1,12 @@
 //! An opening as tables: the same names, columns and meaning as the analysts'
 //! views in Postgres (`migrations/0009_seat_events.sql` and later).
 
+mod bookings;
+mod notes;
 mod openings;
 mod seats;
 mod times;
+mod visitors;
 
 use std::collections::BTreeMap;
 
@@ -11,6 +14,7 @@ use serde_json::Value;
 use usher_events::time::Timestamp;
 
 use crate::history::{History, is_rehearsal};
+use crate::judge::Counted;
 
 /// What a column holds. Each may be empty.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -112,7 +116,39 @@ impl<'a> Table<'a> {
     }
 }
 
-/// All tables of an opening.
+/// Everything that the tables of one opening are made from.
+#[derive(Debug, Default)]
+pub struct Recorded {
+    history: History,
+    notes: notes::Notes,
+}
+
+impl Recorded {
+    /// Takes note of the opening's next event.
+    pub fn see(&mut self, counted: &Counted<'_>) {
+        self.history.see(counted);
+        self.notes.see(self.history.last.0, &counted.event, &self.history.halls);
+    }
+
+    /// The opening's history.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// All tables, in the same order for every opening.
+    pub fn tables(&self) -> impl Iterator<Item = Table<'_>> {
+        let more: [fn(&Self) -> Table<'_>; 5] = [
+            |recorded| visitors::visitors(&recorded.history),
+            bookings::bookings,
+            bookings::refunds,
+            bookings::check_ins,
+            bookings::showings,
+        ];
+        all(&self.history).into_iter().chain(more.into_iter().map(|table| table(self)))
+    }
+}
+
+/// The tables of totals and holds, for which a history is enough. [`Recorded::tables`] has all tables.
 pub fn all(history: &History) -> Vec<Table<'_>> {
     vec![
         times::openings(history),

@@ -3,7 +3,9 @@
 
 use std::io::Write;
 
-use usher_audit::tables::{Cell, Table};
+use usher_audit::tables::{Cell, Row, Table};
+
+use crate::files::{TableWriter, Written};
 
 const MARK: &[u8] = b"\xef\xbb\xbf";
 
@@ -25,17 +27,28 @@ fn text(cell: Cell) -> String {
     if is_formula(&text) { format!("'{text}") } else { text }
 }
 
-pub(super) fn write(table: Table<'_>, mut out: impl Write) -> Result<usize, csv::Error> {
-    out.write_all(MARK)?;
-    let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(out);
-    writer.write_record(table.columns.iter().map(|(name, _)| name))?;
-    let mut rows = 0;
-    for row in table.rows {
-        writer.write_record(row.into_iter().map(text))?;
-        rows += 1;
+pub(super) struct Writer<W: Write>(csv::Writer<W>);
+
+impl<W: Write> Writer<W> {
+    pub(super) fn new(table: &Table<'_>, mut out: W) -> Written<Self> {
+        out.write_all(MARK)?;
+        let mut writer = csv::WriterBuilder::new().terminator(csv::Terminator::CRLF).from_writer(out);
+        writer.write_record(table.columns.iter().map(|(name, _)| name))?;
+        Ok(Self(writer))
     }
-    writer.flush()?;
-    Ok(rows)
+}
+
+impl<W: Write + Send> TableWriter for Writer<W> {
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written {
+        for row in rows {
+            self.0.write_record(row.into_iter().map(text))?;
+        }
+        Ok(())
+    }
+
+    fn finish(mut self: Box<Self>, _: &str) -> Written {
+        Ok(self.0.flush()?)
+    }
 }
 
 #[cfg(test)]
@@ -49,9 +62,11 @@ mod tests {
         let row = |text: &str, number: i64| vec![Cell::from(text), Cell::from(number)];
         let rows = [row("=1+1", -5), row("좌석 \"A\", 1\n", 7), row("-3", 0)];
         let columns = vec![("seat", Kind::Text), ("count", Kind::Whole)];
-        let table = Table { name: "some", columns, rows: Box::new(rows.into_iter()) };
+        let mut table = Table { name: "some", columns, rows: Box::new(rows.into_iter()) };
         let mut out = Vec::new();
-        assert_eq!(write(table, &mut out).unwrap(), 3);
+        let mut writer = Box::new(Writer::new(&table, &mut out).unwrap());
+        writer.append(&mut table.rows).unwrap();
+        writer.finish("0.1").unwrap();
         let said = "\u{feff}seat,count\r\n'=1+1,-5\r\n\"좌석 \"\"A\"\", 1\n\",7\r\n'-3,0\r\n";
         assert_eq!(String::from_utf8(out).unwrap(), said);
     }

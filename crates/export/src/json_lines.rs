@@ -3,7 +3,9 @@
 use std::io::Write;
 
 use serde_json::{Map, Value};
-use usher_audit::tables::{Cell, Table};
+use usher_audit::tables::{Cell, Row, Table};
+
+use crate::files::{TableWriter, Written};
 
 fn value(cell: Cell) -> Value {
     match cell {
@@ -17,15 +19,29 @@ fn value(cell: Cell) -> Value {
     }
 }
 
-pub(super) fn write(table: Table<'_>, mut out: impl Write) -> Result<usize, std::io::Error> {
-    let mut rows = 0;
-    for row in table.rows {
-        let names = table.columns.iter().map(|(name, _)| (*name).to_owned());
-        let object: Map<String, Value> = names.zip(row.into_iter().map(value)).collect();
-        serde_json::to_writer(&mut out, &object)?;
-        out.write_all(b"\n")?;
-        rows += 1;
+pub(super) struct Writer<W> {
+    names: Vec<&'static str>,
+    out: W,
+}
+
+impl<W> Writer<W> {
+    pub(super) fn new(table: &Table<'_>, out: W) -> Self {
+        Self { names: table.columns.iter().map(|(name, _)| *name).collect(), out }
     }
-    out.flush()?;
-    Ok(rows)
+}
+
+impl<W: Write + Send> TableWriter for Writer<W> {
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written {
+        for row in rows {
+            let names = self.names.iter().map(|name| (*name).to_owned());
+            let object: Map<String, Value> = names.zip(row.into_iter().map(value)).collect();
+            serde_json::to_writer(&mut self.out, &object)?;
+            self.out.write_all(b"\n")?;
+        }
+        Ok(())
+    }
+
+    fn finish(mut self: Box<Self>, _: &str) -> Written {
+        Ok(self.out.flush()?)
+    }
 }

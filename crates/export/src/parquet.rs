@@ -14,6 +14,8 @@ use parquet::file::writer::{SerializedColumnWriter, SerializedFileWriter};
 use parquet::schema::types::Type;
 use usher_audit::tables::{Cell, Kind, Row, Table};
 
+use crate::files::{TableWriter, Written};
+
 /// So many rows are in memory at once.
 const ROWS: usize = 50_000;
 
@@ -98,33 +100,45 @@ fn write_column(
     Ok(())
 }
 
-pub(super) fn write(table: Table<'_>, as_of: &str, out: impl Write + Send) -> Result<usize, ParquetError> {
-    let Table { name, columns, rows } = table;
-    let fields: Result<Vec<_>, _> =
-        columns.iter().map(|(name, kind)| column(name, *kind).map(Arc::new)).collect();
-    let schema = Arc::new(Type::group_type_builder(name).with_fields(fields?).build()?);
-    let properties = WriterProperties::builder()
-        .set_compression(Compression::ZSTD(ZstdLevel::default()))
-        .set_key_value_metadata(Some(vec![KeyValue::new("as_of".to_owned(), as_of.to_owned())]))
-        .build();
-    let mut writer = SerializedFileWriter::new(out, schema, Arc::new(properties))?;
-    let (mut rows, mut count) = (rows.peekable(), 0);
-    while rows.peek().is_some() {
-        let some: Vec<Row> = rows.by_ref().take(ROWS).collect();
-        count += some.len();
-        let mut by_column: Vec<Vec<Cell>> = columns.iter().map(|_| Vec::with_capacity(some.len())).collect();
-        for row in some {
-            by_column.iter_mut().zip(row).for_each(|(column, cell)| column.push(cell));
-        }
-        let mut group = writer.next_row_group()?;
-        for ((_, kind), cells) in columns.iter().zip(&by_column) {
-            if let Some(mut column) = group.next_column()? {
-                write_column(&mut column, *kind, cells)?;
-                column.close()?;
-            }
-        }
-        group.close()?;
+pub(super) struct Writer<W: Write> {
+    kinds: Vec<Kind>,
+    file: SerializedFileWriter<W>,
+}
+
+impl<W: Write + Send> Writer<W> {
+    pub(super) fn new(table: &Table<'_>, out: W) -> Written<Self> {
+        let fields: Result<Vec<_>, _> =
+            table.columns.iter().map(|(name, kind)| column(name, *kind).map(Arc::new)).collect();
+        let schema = Arc::new(Type::group_type_builder(table.name).with_fields(fields?).build()?);
+        let properties = WriterProperties::builder().set_compression(Compression::ZSTD(ZstdLevel::default()));
+        let file = SerializedFileWriter::new(out, schema, Arc::new(properties.build()))?;
+        Ok(Self { kinds: table.columns.iter().map(|(_, kind)| *kind).collect(), file })
     }
-    writer.close()?;
-    Ok(count)
+}
+
+impl<W: Write + Send> TableWriter for Writer<W> {
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written {
+        let mut rows = rows.peekable();
+        while rows.peek().is_some() {
+            let mut by_column: Vec<Vec<Cell>> = vec![Vec::new(); self.kinds.len()];
+            for row in rows.by_ref().take(ROWS) {
+                by_column.iter_mut().zip(row).for_each(|(column, cell)| column.push(cell));
+            }
+            let mut group = self.file.next_row_group()?;
+            for (kind, cells) in self.kinds.iter().zip(&by_column) {
+                if let Some(mut column) = group.next_column()? {
+                    write_column(&mut column, *kind, cells)?;
+                    column.close()?;
+                }
+            }
+            group.close()?;
+        }
+        Ok(())
+    }
+
+    fn finish(mut self: Box<Self>, as_of: &str) -> Written {
+        self.file.append_key_value_metadata(KeyValue::new("as_of".to_owned(), as_of.to_owned()));
+        self.file.close()?;
+        Ok(())
+    }
 }

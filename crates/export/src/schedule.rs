@@ -9,13 +9,15 @@ use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
 use tokio_util::sync::CancellationToken;
 use tracing::{info, warn};
+use usher_audit::tables::Recorded;
 use usher_audit_cli::{Failure, OfOpening};
 use usher_backup::logs::{Location, Origin, Reading};
-use usher_config::Config;
+use usher_config::{Config, ExportFormat};
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
 
 use super::Options;
+use super::files::file_name;
 
 /// Up to where each opening was exported, beside their folders.
 const EXPORTED: &str = "exported.json";
@@ -54,11 +56,11 @@ async fn export(config: &Config) -> Result<usize, Failure> {
     let mut exported: Exported = known.unwrap_or_default();
     let mut count = 0;
     for (opening, ends) in ends(config).await? {
-        if exported.0.get(&opening) == Some(&ends) {
+        let (format, out) = (config.export.format, folder.join(opening.as_str()));
+        if exported.0.get(&opening) == Some(&ends) && !lacks_tables(&out, format) {
             continue;
         }
-        let (format, out) = (config.export.format, folder.join(opening.as_str()));
-        let of = OfOpening::before(Location::Kafka(None), ends.clone(), opening.clone());
+        let of = OfOpening::before(Location::Kafka(None), ends.clone(), opening.clone()).into();
         super::write(config, &Options { of, format, out }).await?;
         exported.0.insert(opening, ends);
         note(&file, &exported)?;
@@ -67,6 +69,15 @@ async fn export(config: &Config) -> Result<usize, Failure> {
     // That it was looked, too.
     note(&file, &exported)?;
     Ok(count)
+}
+
+/// Whether a folder has some tables but not all, as after an upgrade. One that was emptied stays empty.
+fn lacks_tables(folder: &Path, format: ExportFormat) -> bool {
+    let exist: Vec<bool> = Recorded::default()
+        .tables()
+        .map(|table| folder.join(file_name(table.name, format)).exists())
+        .collect();
+    exist.contains(&true) && exist.contains(&false)
 }
 
 fn note(file: &Path, exported: &Exported) -> Result<(), Failure> {
@@ -89,4 +100,24 @@ async fn ends(config: &Config) -> Result<BTreeMap<OpeningId, AsOf>, Failure> {
         }
     }
     Ok(ends)
+}
+
+#[cfg(test)]
+mod tests {
+    use usher_audit::history::History;
+    use usher_audit::tables::{self, Table};
+
+    use super::*;
+
+    #[test]
+    fn only_a_folder_from_before_an_upgrade_lacks_tables() {
+        let (folder, format) = (tempfile::tempdir().unwrap(), ExportFormat::Csv);
+        let create =
+            |table: Table<'_>| std::fs::write(folder.path().join(file_name(table.name, format)), "").unwrap();
+        assert!(!lacks_tables(folder.path(), format));
+        tables::all(&History::default()).into_iter().for_each(create);
+        assert!(lacks_tables(folder.path(), format));
+        Recorded::default().tables().for_each(create);
+        assert!(!lacks_tables(folder.path(), format));
+    }
 }

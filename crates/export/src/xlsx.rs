@@ -2,44 +2,103 @@
 
 use std::io::Write;
 
-use rust_xlsxwriter::{ExcelDateTime, Format, Workbook, XlsxError};
-use usher_audit::tables::{Cell, Kind, Table};
+use rust_xlsxwriter::{ExcelDateTime, Format, Workbook};
+use usher_audit::tables::{Cell, Kind, Row, Table};
 use usher_audit::words::Clock;
 
-#[allow(clippy::cast_precision_loss, reason = "a spreadsheet's numbers are such")]
-pub(super) fn write(table: Table<'_>, clock: &Clock, out: impl Write + Send) -> Result<usize, XlsxError> {
-    let mut book = Workbook::new();
-    // Rows go to a file of the system's as they come.
-    let sheet = book.add_worksheet_with_constant_memory()?;
-    sheet.set_name(table.name)?.set_freeze_panes(1, 0)?;
-    let (bold, time) = (Format::new().set_bold(), Format::new().set_num_format("yyyy-mm-dd hh:mm:ss.000"));
-    for (column, (name, kind)) in (0_u16..).zip(&table.columns) {
-        sheet.set_column_width(column, if *kind == Kind::Time { 23 } else { 13 })?;
-        sheet.write_string_with_format(0, column, *name, &bold)?;
+use crate::files::{TableWriter, Written};
+
+/// The most rows of a sheet, including its header.
+const SHEET_ROWS: u32 = 1_048_576;
+
+pub(super) struct Writer<W> {
+    name: &'static str,
+    columns: Vec<(&'static str, Kind)>,
+    clock: Clock,
+    book: Workbook,
+    sheets: usize,
+    /// In the last sheet.
+    next_row: u32,
+    out: W,
+}
+
+impl<W> Writer<W> {
+    pub(super) fn new(table: &Table<'_>, clock: Clock, out: W) -> Written<Self> {
+        let (name, columns) = (table.name, table.columns.clone());
+        let mut writer = Self { name, columns, clock, book: Workbook::new(), sheets: 0, next_row: 0, out };
+        writer.add_sheet()?;
+        Ok(writer)
     }
-    let mut rows = 0;
-    for (at, row) in (1_u32..).zip(table.rows) {
-        for (column, cell) in (0_u16..).zip(row) {
-            match cell {
-                Cell::None => continue,
-                Cell::Yes(yes) => sheet.write_boolean(at, column, yes)?,
-                Cell::Whole(number) => sheet.write_number(at, column, number as f64)?,
-                Cell::Decimal(number) => sheet.write_number(at, column, number)?,
-                Cell::Text(text) => sheet.write_string(at, column, text)?,
-                Cell::List(all) => sheet.write_string(at, column, all.join(" "))?,
-                Cell::Time(when) => {
-                    let when = format!("{}T{}", clock.day(when), clock.exactly(when));
-                    sheet.write_datetime_with_format(
-                        at,
-                        column,
-                        ExcelDateTime::parse_from_str(&when)?,
-                        &time,
-                    )?
-                }
-            };
+
+    fn add_sheet(&mut self) -> Written {
+        (self.sheets, self.next_row) = (self.sheets + 1, 1);
+        let suffix = if self.sheets == 1 { String::new() } else { format!(" ({})", self.sheets) };
+        // Rows go to a temporary file as they come.
+        let sheet = self.book.add_worksheet_with_constant_memory()?;
+        sheet.set_name(format!("{}{suffix}", self.name))?.set_freeze_panes(1, 0)?;
+        let bold = Format::new().set_bold();
+        for (column, (name, kind)) in (0_u16..).zip(&self.columns) {
+            sheet.set_column_width(column, if *kind == Kind::Time { 23 } else { 13 })?;
+            sheet.write_string_with_format(0, column, *name, &bold)?;
         }
-        rows += 1;
+        Ok(())
     }
-    book.save_to_writer(out)?;
-    Ok(rows)
+}
+
+impl<W: Write + Send> TableWriter for Writer<W> {
+    #[allow(clippy::cast_precision_loss, reason = "a spreadsheet's numbers are such")]
+    fn append(&mut self, rows: &mut dyn Iterator<Item = Row>) -> Written {
+        let time = Format::new().set_num_format("yyyy-mm-dd hh:mm:ss.000");
+        for row in rows {
+            if self.next_row == SHEET_ROWS {
+                self.add_sheet()?;
+            }
+            let (sheet, at) = (self.book.worksheet_from_index(self.sheets - 1)?, self.next_row);
+            for (column, cell) in (0_u16..).zip(row) {
+                match cell {
+                    Cell::None => continue,
+                    Cell::Yes(yes) => sheet.write_boolean(at, column, yes)?,
+                    Cell::Whole(number) => sheet.write_number(at, column, number as f64)?,
+                    Cell::Decimal(number) => sheet.write_number(at, column, number)?,
+                    Cell::Text(text) => sheet.write_string(at, column, text)?,
+                    Cell::List(all) => sheet.write_string(at, column, all.join(" "))?,
+                    Cell::Time(when) => {
+                        let when = format!("{}T{}", self.clock.day(when), self.clock.exactly(when));
+                        match ExcelDateTime::parse_from_str(&when) {
+                            Ok(when) => sheet.write_datetime_with_format(at, column, when, &time)?,
+                            // Spreadsheets have no dates before 1900.
+                            Err(_) => sheet.write_string(at, column, when)?,
+                        }
+                    }
+                };
+            }
+            self.next_row += 1;
+        }
+        Ok(())
+    }
+
+    fn finish(self: Box<Self>, _: &str) -> Written {
+        let Self { mut book, mut out, .. } = *self;
+        book.save_to_writer(&mut out)?;
+        Ok(out.flush()?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use usher_events::time::Timestamp;
+
+    use super::*;
+
+    #[test]
+    fn a_full_sheet_is_continued_on_the_next_even_with_a_date_that_spreadsheets_lack() {
+        let mut rows = [0, -3_000_000_000_000].map(|at| vec![Cell::Time(Timestamp(at))]).into_iter();
+        let table =
+            Table { name: "some", columns: vec![("at", Kind::Time)], rows: Box::new(std::iter::empty()) };
+        let mut writer = Writer::new(&table, Clock::default(), Vec::<u8>::new()).unwrap();
+        writer.next_row = SHEET_ROWS - 1;
+        writer.append(&mut rows).unwrap();
+        let names: Vec<String> = writer.book.worksheets().iter().map(|sheet| sheet.name()).collect();
+        assert_eq!((names, writer.next_row), (vec!["some".to_owned(), "some (2)".to_owned()], 2));
+    }
 }

@@ -3,6 +3,7 @@
 
 mod analyst;
 mod facts;
+mod outcomes;
 mod rows;
 mod seat_events;
 
@@ -16,6 +17,7 @@ use crate::tables::{Fault, Tables};
 
 pub use crate::ANALYST;
 pub use analyst::{AnalystError, Writes, let_analyst_in};
+pub use outcomes::PostgresOutcomes;
 pub use seat_events::PostgresSeatEvents;
 
 use facts::Facts;

@@ -21,7 +21,7 @@ const CLEAR_TIMEOUT: Duration = Duration::from_mins(15);
 const CLEAR_EMPTY_TIMEOUT: Duration = Duration::from_secs(35);
 
 /// Each projection's tables whose primary key starts with `opening`.
-const BY_OPENING: [(&str, &[&str]); 4] = [
+const BY_OPENING: [(&str, &[&str]); 5] = [
     (
         "booking",
         &[
@@ -52,11 +52,24 @@ const BY_OPENING: [(&str, &[&str]); 4] = [
         ],
     ),
     ("seat_events", &["analytics.seat_events", "analytics.plan_seats", "analytics.changes"]),
+    (
+        "outcomes",
+        &[
+            "analytics.statuses",
+            "analytics.refunds",
+            "analytics.check_ins",
+            "analytics.halls",
+            "analytics.withheld",
+        ],
+    ),
 ];
 
 /// Tables with one row per partition.
-const BY_PARTITION: [(&str, &str); 2] =
-    [("analytics", "analytics.watermarks"), ("seat_events", "analytics.marks")];
+const BY_PARTITION: [(&str, &str); 3] = [
+    ("analytics", "analytics.watermarks"),
+    ("seat_events", "analytics.marks"),
+    ("outcomes", "analytics.outcome_marks"),
+];
 
 /// Deletes the rows of the partition's openings.
 async fn delete_openings(

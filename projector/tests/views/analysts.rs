@@ -323,8 +323,8 @@ async fn each_view_and_each_of_its_columns_is_explained_and_says_as_of_when_it_i
             .fetch_all(&database.pool)
             .await
             .unwrap();
-    let of_seat_events = 10;
-    assert_eq!(views.len(), VIEWS.len() + of_seat_events, "{views:?}");
+    let (of_seat_events, of_outcomes) = (10, 6);
+    assert_eq!(views.len(), VIEWS.len() + of_seat_events + of_outcomes, "{views:?}");
     database.remove().await;
 }
 

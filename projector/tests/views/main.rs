@@ -22,6 +22,7 @@ mod migrated;
 mod modes;
 mod numbers;
 mod outbox;
+mod outcomes;
 mod own_pooler;
 mod own_redis;
 mod passwords;

@@ -3,11 +3,11 @@
 
 use serde_json::{Value, json};
 use sqlx::AssertSqlSafe;
-use usher_audit::history::History;
-use usher_audit::judge::{Counted, Judge, Seen};
-use usher_audit::tables::{self, Cell, Table};
+use usher_audit::judge::{Judge, Seen};
+use usher_audit::tables::{Cell, Recorded, Table};
 use usher_events::time::Timestamp;
-use usher_projector::analytics::{PostgresAnalytics, PostgresSeatEvents};
+use usher_log::record::StoredRecord;
+use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::judge::judge;
 use usher_projector::progress::Ends;
 use usher_projector::store::{Checkpoint, Store};
@@ -16,27 +16,31 @@ use crate::every_event::every_event;
 use crate::history::records;
 use crate::servers::PostgresDatabase;
 use crate::small::played;
-use crate::told::apply;
 
-async fn rows(database: &PostgresDatabase, query: &str) -> Vec<Value> {
+pub(crate) async fn rows(database: &PostgresDatabase, query: &str) -> Vec<Value> {
     let query = format!("SELECT to_jsonb(v) FROM ({query}) v");
     sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(&database.pool).await.unwrap()
 }
 
-/// The evening, in steps of so many records.
-async fn projected(size: usize) -> PostgresDatabase {
-    let database = PostgresDatabase::new().await;
-    let pool = &database.pool;
-    let stores: [&dyn Store; 2] =
-        [&PostgresAnalytics::new(pool.clone()), &PostgresSeatEvents::new(pool.clone())];
+/// Applies a log to all projections of the schema, in steps of so many records.
+pub(crate) async fn project(database: &PostgresDatabase, log: &[StoredRecord], size: usize) {
+    let pool = || database.pool.clone();
+    let stores: [&dyn Store; 3] =
+        [&PostgresAnalytics::new(pool()), &PostgresSeatEvents::new(pool()), &PostgresOutcomes::new(pool())];
     for store in stores {
         let mut checkpoint = Checkpoint::default();
-        for records in played().log.chunks(size) {
+        for records in log.chunks(size) {
             let batch = judge(0, checkpoint, records).batch;
             checkpoint = batch.to;
             store.apply(&batch).await.unwrap();
         }
     }
+}
+
+/// The evening, in steps of so many records.
+async fn projected(size: usize) -> PostgresDatabase {
+    let database = PostgresDatabase::new().await;
+    project(&database, &played().log, size).await;
     database
 }
 
@@ -111,14 +115,15 @@ async fn every_number_is_that_of_the_opening() {
     }
 }
 
-fn history() -> History {
-    let (mut judge, mut history) = (Judge::new(None, Vec::new()), History::default());
-    for stored in &played().log {
+/// What an export is made from, for a log with one opening.
+pub(crate) fn recorded(log: &[StoredRecord]) -> Recorded {
+    let (mut judge, mut recorded) = (Judge::new(None, Vec::new()), Recorded::default());
+    for stored in log {
         if let Seen::Counted(counted) = judge.see(0, stored).unwrap() {
-            history.see(&counted);
+            recorded.see(&counted);
         }
     }
-    history
+    recorded
 }
 
 /// As the views say it: JSON is no text there, and a time has an offset.
@@ -149,30 +154,29 @@ fn row_of_view(row: Value) -> Vec<(String, Value)> {
 
 #[tokio::test]
 async fn an_export_says_what_the_views_say() {
-    let (database, history) = (projected(1_000).await, history());
-    assert_exported(database, tables::all(&history)).await;
+    let (database, recorded) = (projected(1_000).await, recorded(&played().log));
+    assert_exported(&database, recorded.tables(), "").await;
+    database.remove().await;
 }
 
 #[tokio::test]
 async fn an_export_says_the_same_of_seats_after_halls_changed_and_a_booking_moved() {
-    let ((facts, _), database) = (every_event(), PostgresDatabase::new().await);
-    apply(&PostgresSeatEvents::new(database.pool.clone()), &facts, 100).await;
-    let mut history = History::default();
-    for stored in &records(&facts) {
-        if let Some(opening) = &stored.record.key {
-            history.see(&Counted { partition: 0, stored, opening, event: stored.record.event().unwrap() });
-        }
-    }
+    let (log, database) = (records(&every_event().0), PostgresDatabase::new().await);
+    project(&database, &log, 100).await;
     // Not the holds: an export does not name seats that their hall has no more.
     let of_seats = ["seats_v1", "sales_v1", "sell_through_v2", "changes_v1"];
-    assert_exported(
-        database,
-        tables::all(&history).into_iter().filter(|table| of_seats.contains(&table.name)),
-    )
-    .await;
+    assert_exported(&database, recorded(&log).tables().filter(|table| of_seats.contains(&table.name)), "")
+        .await;
+    database.remove().await;
 }
 
-async fn assert_exported(database: PostgresDatabase, tables: impl IntoIterator<Item = Table<'_>>) {
+/// Compares each table with its view, and returns the views' rows.
+pub(crate) async fn assert_exported(
+    database: &PostgresDatabase,
+    tables: impl IntoIterator<Item = Table<'_>>,
+    case: &str,
+) -> Vec<Value> {
+    let mut all = Vec::new();
     for table in tables {
         let names = table.columns.iter().map(|(name, _)| (*name).to_owned());
         let sorted = |mut rows: Vec<Vec<(String, Value)>>| {
@@ -182,11 +186,15 @@ async fn assert_exported(database: PostgresDatabase, tables: impl IntoIterator<I
         };
         let exported =
             table.rows.map(|row| names.clone().zip(row.into_iter().map(value)).collect()).collect();
-        let viewed = rows(&database, &format!("SELECT * FROM analytics.{}", table.name)).await;
-        let viewed = viewed.into_iter().map(row_of_view).collect();
-        assert_eq!(sorted(exported), sorted(viewed), "{}", table.name);
+        let viewed = rows(database, &format!("SELECT * FROM analytics.{}", table.name)).await;
+        all.extend(viewed.clone());
+        let (exported, viewed) = (sorted(exported), sorted(viewed.into_iter().map(row_of_view).collect()));
+        for (exported, viewed) in exported.iter().zip(&viewed) {
+            assert_eq!(exported, viewed, "{} {case}", table.name);
+        }
+        assert_eq!(exported.len(), viewed.len(), "{} {case}", table.name);
     }
-    database.remove().await;
+    all
 }
 
 #[tokio::test]

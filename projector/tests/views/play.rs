@@ -1,5 +1,7 @@
 //! Histories that the opening itself decided, from random choices.
 
+pub(crate) mod box_office;
+
 use std::collections::BTreeMap;
 
 use usher_events::draw::commitment;

@@ -7,7 +7,7 @@ use usher_events::ids::OpeningId;
 use usher_log::Log;
 use usher_log::partition::partition_of;
 use usher_log::record::StoredRecord;
-use usher_projector::analytics::{PostgresAnalytics, PostgresSeatEvents};
+use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
 use usher_projector::booking::postgres::PostgresBookings;
 use usher_projector::history::postgres::PostgresHistory;
 use usher_projector::judge::judge;
@@ -49,6 +49,7 @@ impl Deployment {
             Arc::new(PostgresHistory::new(pool())),
             Arc::new(PostgresAnalytics::new(pool())),
             Arc::new(PostgresSeatEvents::new(pool())),
+            Arc::new(PostgresOutcomes::new(pool())),
         ]
     }
 

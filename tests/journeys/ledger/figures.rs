@@ -250,11 +250,16 @@ impl Sources {
 
     /// Times are left out, because SQL and JSON write them differently.
     fn tables(&self, found: &mut Disagreements) {
-        let columns: [&[&str]; 4] = [
+        let columns: [&[&str]; 9] = [
             &["showing", "category", "currency", "seats", "sold", "revenue"],
             &["hold", "showing", "ticket", "outcome", "booked", "cancelled", "refund"],
             &["showing", "category", "booked", "cancelled", "sold", "seats"],
             &["came", "called", "buyers", "seats", "sold"],
+            &["ticket", "stage"],
+            &["booking", "ticket", "seats", "cancelled", "currency", "amount", "checked_in", "no_shows"],
+            &["refund", "booking", "hold", "reason", "currency", "amount"],
+            &["check_in", "booking", "door", "guests"],
+            &["showing", "cancelled", "total_seats", "sold", "house_booked", "checked_in", "no_shows"],
         ];
         for (((name, columns), exported), sql) in
             TABLES.iter().zip(columns).zip(&self.exports).zip(self.sql.iter().flatten())

@@ -1,0 +1,118 @@
+//! What the tables need from the ledger and a history does not keep: check-ins by seat, when each refund was paid,
+//! and which seats are withheld.
+
+use std::collections::{HashMap, HashSet};
+
+use usher_events::event::{Event, RefundReason};
+use usher_events::ids::{BookingId, CheckInId, HoldId, RefundId, SeatId, ShowingId};
+use usher_events::ledger::{self, Cause, Entry};
+use usher_events::time::Timestamp;
+
+use crate::halls::Halls;
+use crate::history::Moment;
+
+#[derive(Debug)]
+pub(super) struct CheckIn {
+    pub(super) id: CheckInId,
+    /// From 1, in the order of first use. A door's name is free text.
+    pub(super) door: usize,
+    /// Where its guests sit now; empty for the whole booking.
+    pub(super) seats: Vec<SeatId>,
+    pub(super) entered_at: Timestamp,
+    pub(super) recorded: Moment,
+    pub(super) undone_at: Option<Timestamp>,
+}
+
+/// Why a refund is due.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Reason {
+    Cancelled,
+    ShowingCancelled,
+    Unbooked(HoldId, RefundReason),
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Notes {
+    pub(super) check_ins: HashMap<BookingId, Vec<CheckIn>>,
+    pub(super) refunds: Vec<(RefundId, Timestamp, Reason)>,
+    pub(super) paid_at: HashMap<RefundId, Timestamp>,
+    pub(super) withheld: HashMap<ShowingId, HashSet<SeatId>>,
+    doors: HashMap<Box<str>, usize>,
+}
+
+impl Notes {
+    /// `halls` have seen the event.
+    pub(super) fn see(&mut self, when: Moment, event: &Event, halls: &Halls) {
+        if let Event::SeatsBlocked(event) = event {
+            self.release(&event.showing, &event.kept);
+            if event.until.is_some() {
+                self.withheld.entry(event.showing.clone()).or_default().extend(event.seats.iter().cloned());
+            }
+        } else if let Event::HallChanged(event) = event
+            && event.fresh
+        {
+            self.withheld.remove(&event.showing.showing);
+        }
+        let mut vacated: &[SeatId] = &[];
+        for entry in ledger::entries(event, None) {
+            self.enter(when, &entry, vacated, halls);
+            vacated = entry.seats;
+        }
+    }
+
+    fn release(&mut self, showing: &ShowingId, seats: &[SeatId]) {
+        if let Some(withheld) = self.withheld.get_mut(showing) {
+            for seat in seats {
+                withheld.remove(seat);
+            }
+        }
+    }
+
+    /// `vacated` are the seats of the entry before, which in a move is its first half.
+    fn enter(&mut self, when: Moment, entry: &Entry<'_>, vacated: &[SeatId], halls: &Halls) -> Option<()> {
+        match entry.cause {
+            Cause::Unblocked => self.release(entry.showing?, entry.seats),
+            Cause::Cancelled => {
+                let is_called_off = halls.shown(halls.find(entry.showing?)?)?.showing.cancelled;
+                let reason = if is_called_off { Reason::ShowingCancelled } else { Reason::Cancelled };
+                self.refunds.push((entry.refund?, when.at, reason));
+            }
+            Cause::Unbooked(reason) => {
+                self.refunds.push((entry.refund?, when.at, Reason::Unbooked(entry.hold?, reason)));
+            }
+            Cause::Refunded => {
+                self.paid_at.insert(entry.refund?, when.at);
+            }
+            Cause::CheckedIn(scan) => {
+                let next = self.doors.len() + 1;
+                let check_in = CheckIn {
+                    id: scan.check_in,
+                    door: *self.doors.entry(scan.door.into()).or_insert(next),
+                    seats: entry.seats.to_vec(),
+                    entered_at: scan.at,
+                    recorded: when,
+                    undone_at: None,
+                };
+                // Most bookings have one.
+                self.check_ins.entry(entry.booking?).or_insert_with(|| Vec::with_capacity(1)).push(check_in);
+            }
+            Cause::CheckInUndone(scan) => {
+                let mut known = self.check_ins.get_mut(&entry.booking?)?.iter_mut();
+                known.find(|it| it.id == scan.check_in && it.undone_at.is_none())?.undone_at = Some(when.at);
+            }
+            Cause::MovedTo => {
+                for seat in self.check_ins.get_mut(&entry.booking?)?.iter_mut().flat_map(|it| &mut it.seats) {
+                    if let Some((_, new)) = vacated.iter().zip(entry.seats).find(|(old, _)| *old == seat) {
+                        seat.clone_from(new);
+                    }
+                }
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
+    pub(super) fn check_ins_of(&self, booking: &BookingId) -> &[CheckIn] {
+        self.check_ins.get(booking).map_or(&[], Vec::as_slice)
+    }
+}

@@ -1,0 +1,94 @@
+//! How far each visitor got, and what became of them.
+
+use usher_events::event::TicketState;
+use usher_events::time::Timestamp;
+
+use super::Kind::{Decimal, Text, Time};
+use super::{Cell, Row, Table, seconds};
+use crate::history::{History, How, Step, Visitor};
+
+const STAGES: [&str; 6] = ["joined", "admitted", "entered", "held", "paying", "booked"];
+const ADMITTED: usize = 1;
+const ENTERED: usize = 2;
+const HELD: usize = 3;
+const PAYING: usize = 4;
+const BOOKED: usize = 5;
+
+/// When a visitor first reached each of the stages.
+type Reached = [Option<Timestamp>; STAGES.len()];
+
+fn reached(history: &History) -> Vec<Reached> {
+    let joined = |visitor: &Visitor| [Some(visitor.joined.at), None, None, None, None, None];
+    let mut all: Vec<Reached> = history.visitors.iter().map(joined).collect();
+    let mut reach = |visitor: Option<u32>, stage: usize, at: Timestamp| {
+        if let Some(first) = visitor.map(|visitor| &mut all[visitor as usize][stage]) {
+            *first = Some(first.map_or(at, |first| first.min(at)));
+        }
+    };
+    for step in &history.steps {
+        match step.how {
+            How::Admitted => reach(Some(step.visitor), ADMITTED, step.when.at),
+            How::Entered => reach(Some(step.visitor), ENTERED, step.when.at),
+            _ => {}
+        }
+    }
+    for hold in &history.sales.holds {
+        reach(hold.visitor, HELD, hold.began().at);
+        if let Some(since) = hold.paid_since {
+            reach(hold.visitor, PAYING, since.at);
+        }
+    }
+    for booking in &history.sales.bookings {
+        reach(history.sales.hold_of(booking.hold).visitor, BOOKED, booking.when.at);
+    }
+    all
+}
+
+fn status(step: &Step) -> &'static str {
+    match (step.how, step.became) {
+        (How::Removed, _) => "removed",
+        (How::Missed, _) => "missed",
+        (How::Waitlisted, _) => "waitlisted",
+        (_, TicketState::Lobby | TicketState::Waiting) => "waiting",
+        (_, TicketState::Away) => "away",
+        (_, TicketState::Admitted) => "admitted",
+        (_, TicketState::Inside) => "inside",
+        (_, TicketState::Done) => "finished",
+        (_, TicketState::Left) => "left",
+        (_, TicketState::Spent) => "timed_out",
+    }
+}
+
+pub(super) fn visitors(history: &History) -> Table<'_> {
+    let mut last: Vec<Option<&Step>> = vec![None; history.visitors.len()];
+    for step in history.steps.iter().filter(|step| step.how != How::Drawn) {
+        last[step.visitor as usize] = Some(step);
+    }
+    let began = history.began_at();
+    let row = move |((visitor, reached), last): ((&Visitor, Reached), Option<&Step>)| {
+        let mut row: Row = vec![
+            visitor.ticket.to_string().into(),
+            reached.iter().rposition(Option::is_some).map(|stage| STAGES[stage]).into(),
+            last.map(status).into(),
+            last.map(|step| step.when.at).into(),
+        ];
+        row.extend(reached.map(Cell::from));
+        row.push(reached[ADMITTED].map(|at| seconds(at.ms_since(visitor.joined.at.max(began)))).into());
+        row
+    };
+    let columns = &[
+        ("ticket", Text),
+        ("stage", Text),
+        ("status", Text),
+        ("status_at", Time),
+        ("joined_at", Time),
+        ("admitted_at", Time),
+        ("entered_at", Time),
+        ("held_at", Time),
+        ("paying_at", Time),
+        ("booked_at", Time),
+        ("waited_s", Decimal),
+    ];
+    let rows = history.visitors.iter().zip(reached(history)).zip(last).map(row);
+    Table::of(history, "visitors_v1", columns, rows)
+}

@@ -1,0 +1,233 @@
+//! What became of visitors and bookings: statuses, refunds, check-ins and withheld seats.
+//! `migrations/0023_outcomes.sql` has the views, and says why this is a projection of its own.
+
+use std::collections::HashMap;
+
+use async_trait::async_trait;
+use serde::Serialize;
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+use sqlx::types::Json;
+use sqlx::{AssertSqlSafe, PgConnection};
+use usher_events::event::{Event, TicketState};
+use usher_events::ids::{OpeningId, SeatId, Ticket};
+use usher_events::ledger::{Cause, Entry};
+use usher_events::plan::Showing;
+use usher_events::{queue_events, sale_events, setup_events, writer_events};
+use usher_reach::database::Database;
+
+use crate::checkpoints::{Checkpoints, signed};
+use crate::store::{Batch, Located};
+use crate::tables::{Fault, Tables};
+
+const TABLES: [&str; 5] = ["statuses", "refunds", "check_ins", "halls", "withheld"];
+
+/// The tables in Postgres. Cheap to clone.
+#[derive(Debug, Clone)]
+pub struct PostgresOutcomes {
+    checkpoints: Checkpoints,
+}
+
+impl PostgresOutcomes {
+    /// The tables in the migrated database of `pool`.
+    pub fn new(pool: impl Into<Database>) -> Self {
+        Self { checkpoints: Checkpoints { pool: pool.into(), projection: "outcomes" } }
+    }
+}
+
+fn status(state: TicketState) -> &'static str {
+    match state {
+        TicketState::Lobby | TicketState::Waiting => "waiting",
+        TicketState::Away => "away",
+        TicketState::Admitted => "admitted",
+        TicketState::Inside => "inside",
+        TicketState::Done => "finished",
+        TicketState::Left => "left",
+        TicketState::Spent => "timed_out",
+    }
+}
+
+/// The visitors whose status an event sets. A join needs no row: the view takes no status as `waiting`.
+fn statuses(event: &Event) -> Vec<(Ticket, &'static str)> {
+    let all = |tickets: &[Ticket], status| tickets.iter().map(|ticket| (*ticket, status)).collect::<Vec<_>>();
+    match event {
+        Event::TicketMoved(event) => vec![(event.to, status(event.state))],
+        Event::VisitorsWentAway(event) => all(&event.tickets, "away"),
+        Event::VisitorsReturned(event) => all(&event.tickets, "waiting"),
+        Event::VisitorWaitlisted(event) => vec![(event.ticket, "waitlisted")],
+        Event::VisitorsAdmitted(event) => event.admitted.iter().map(|one| (one.ticket, "admitted")).collect(),
+        Event::AdmissionsExpired(event) => [all(&event.away, "missed"), all(&event.spent, "missed")].concat(),
+        Event::VisitorEntered(event) => vec![(event.ticket, "inside")],
+        Event::VisitorLeft(event) => vec![(event.ticket, status(event.state))],
+        Event::VisitsEnded(event) => event.visits.iter().map(|it| (it.ticket, status(it.state))).collect(),
+        Event::TicketsRemoved(event) => event.visits.iter().map(|visit| (visit.ticket, "removed")).collect(),
+        Event::BookingConfirmed(event) if event.visit_ended => vec![(event.ticket, "finished")],
+        setup_events!() | queue_events!() | sale_events!() | writer_events!() => Vec::new(),
+    }
+}
+
+/// The showings that get a plan, and whether their seats start afresh.
+fn halls(event: &Event) -> Vec<(&Showing, bool)> {
+    match event {
+        Event::OpeningScheduled(event) => event.showings.iter().map(|showing| (showing, true)).collect(),
+        Event::ShowingAdded(event) => vec![(&event.showing, true)],
+        Event::HallChanged(event) => vec![(&event.showing, event.fresh)],
+        setup_events!() | queue_events!() | sale_events!() | writer_events!() => Vec::new(),
+    }
+}
+
+/// The columns that all tables share, and a table's own.
+#[derive(Serialize)]
+struct Row<'a> {
+    opening: &'a OpeningId,
+    partition: i32,
+    at_offset: i64,
+    at: i64,
+    #[serde(flatten)]
+    own: Value,
+}
+
+/// The rows that one batch adds, and its changes to earlier rows.
+#[derive(Default)]
+struct Rows<'a> {
+    statuses: HashMap<(&'a OpeningId, Ticket), Row<'a>>,
+    refunds: Vec<Row<'a>>,
+    check_ins: Vec<Row<'a>>,
+    halls: Vec<Row<'a>>,
+    withheld: Vec<Row<'a>>,
+    paid: Vec<Row<'a>>,
+    undone: Vec<Row<'a>>,
+    moves: Vec<Row<'a>>,
+}
+
+impl<'a> Rows<'a> {
+    fn add(&mut self, partition: i32, located: &'a Located) {
+        let (opening, at_offset, at) = (&located.opening, signed(located.offset), located.event.at().0);
+        let row = |own| Row { opening, partition, at_offset, at, own };
+        for (ticket, status) in statuses(&located.event) {
+            let own = json!({"ticket": format!("\\x{ticket}"), "status": status});
+            self.statuses.insert((opening, ticket), row(own));
+        }
+        for (showing, fresh) in halls(&located.event) {
+            self.halls.push(row(json!({"showing": showing.showing, "plan": showing.plan, "fresh": fresh})));
+        }
+        if let Event::SeatsBlocked(event) = &*located.event {
+            let withheld = event.seats.iter().filter(|_| event.until.is_some()).map(|seat| (seat, true));
+            for (seat, withheld) in withheld.chain(event.kept.iter().map(|seat| (seat, false))) {
+                self.withheld
+                    .push(row(json!({"showing": event.showing, "seat": seat, "withheld": withheld})));
+            }
+        }
+        let mut vacated: &[SeatId] = &[];
+        for entry in located.ledger() {
+            if let Some((rows, own)) = self.of_entry(&entry, vacated) {
+                rows.push(row(own));
+            }
+            vacated = entry.seats;
+        }
+    }
+
+    /// `vacated` are the seats of the entry before, which in a move is its first half.
+    fn of_entry(&mut self, entry: &Entry<'_>, vacated: &[SeatId]) -> Option<(&mut Vec<Row<'a>>, Value)> {
+        let (booking, seats) = (entry.booking?, entry.seats);
+        let refund = |reason: Value| {
+            Some(json!({
+                "booking": booking, "seats_left": entry.refund?.seats_left, "hold": entry.hold,
+                "reason": reason, "seats": seats, "fares": entry.fares,
+            }))
+        };
+        Some(match entry.cause {
+            Cause::Cancelled => (&mut self.refunds, refund(Value::Null)?),
+            Cause::Unbooked(reason) => (&mut self.refunds, refund(json!(reason))?),
+            Cause::Refunded => (&mut self.paid, refund(Value::Null)?),
+            Cause::CheckedIn(scan) => {
+                let door =
+                    Sha256::digest(scan.door).iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>();
+                let own = json!({
+                    "booking": booking, "check_in": scan.check_in, "door": door.concat(), "seats": seats,
+                    "entered_at": scan.at.0,
+                });
+                (&mut self.check_ins, own)
+            }
+            Cause::CheckInUndone(scan) => {
+                (&mut self.undone, json!({"booking": booking, "check_in": scan.check_in}))
+            }
+            Cause::MovedTo => {
+                (&mut self.moves, json!({"booking": booking, "vacated": vacated, "taken": seats}))
+            }
+            _ => return None,
+        })
+    }
+}
+
+const SET_STATUSES: &str = "
+    INSERT INTO analytics.statuses SELECT * FROM jsonb_populate_recordset(NULL::analytics.statuses, $1)
+    ON CONFLICT (opening, ticket) DO UPDATE SET status = excluded.status, at = excluded.at";
+
+const PAY_REFUNDS: &str = "
+    UPDATE analytics.refunds SET paid_at = paid.at
+    FROM jsonb_populate_recordset(NULL::analytics.refunds, $1) paid
+    WHERE (refunds.opening, refunds.booking, refunds.seats_left) = (paid.opening, paid.booking, paid.seats_left)";
+
+const UNDO_CHECK_INS: &str = "
+    UPDATE analytics.check_ins known SET undone_at = undone.at
+    FROM jsonb_populate_recordset(NULL::analytics.check_ins, $1) undone
+    WHERE (known.opening, known.booking, known.check_in) = (undone.opening, undone.booking, undone.check_in)
+          AND known.at_offset < undone.at_offset AND known.undone_at IS NULL";
+
+/// Guests who are checked in stay so on their new seats.
+const MOVE_CHECK_INS: &str = "
+    UPDATE analytics.check_ins known
+    SET seats = ARRAY(SELECT coalesce(moved.taken[array_position(moved.vacated, seat)], seat)
+                      FROM unnest(known.seats) seat)
+    FROM jsonb_to_record($1) AS moved (opening text, booking uuid, at_offset bigint, vacated text[], taken text[])
+    WHERE (known.opening, known.booking) = (moved.opening, moved.booking) AND known.at_offset < moved.at_offset";
+
+fn insert(table: &str) -> String {
+    format!(
+        "INSERT INTO analytics.{table} SELECT * FROM jsonb_populate_recordset(NULL::analytics.{table}, $1)
+         ON CONFLICT DO NOTHING"
+    )
+}
+
+#[async_trait]
+impl Tables for PostgresOutcomes {
+    fn checkpoints(&self) -> &Checkpoints {
+        &self.checkpoints
+    }
+
+    async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
+        let partition = batch.partition.cast_signed();
+        if batch.follows.position == 0 {
+            // The checkpoint was reset, so the log is read again.
+            for table in TABLES {
+                let delete = format!("DELETE FROM analytics.{table} WHERE partition = $1");
+                sqlx::query(AssertSqlSafe(delete)).bind(partition).execute(&mut *connection).await?;
+            }
+        }
+        let mut rows = Rows::default();
+        batch.events.iter().for_each(|located| rows.add(partition, located));
+        // Inserts come first, since the same batch may change what it adds.
+        for (statement, rows) in [
+            (SET_STATUSES.to_owned(), rows.statuses.into_values().collect()),
+            (insert("refunds"), rows.refunds),
+            (insert("check_ins"), rows.check_ins),
+            (insert("halls"), rows.halls),
+            (insert("withheld"), rows.withheld),
+            (PAY_REFUNDS.to_owned(), rows.paid),
+            (UNDO_CHECK_INS.to_owned(), rows.undone),
+        ] {
+            if !rows.is_empty() {
+                sqlx::query(AssertSqlSafe(statement)).bind(Json(rows)).execute(&mut *connection).await?;
+            }
+        }
+        // One at a time, since a booking may move twice.
+        for moved in rows.moves {
+            sqlx::query(MOVE_CHECK_INS).bind(Json(moved)).execute(&mut *connection).await?;
+        }
+        let mark = "INSERT INTO analytics.outcome_marks (partition, position) VALUES ($1, $2)
+                    ON CONFLICT (partition) DO UPDATE SET position = excluded.position";
+        sqlx::query(mark).bind(partition).bind(signed(batch.to.position)).execute(connection).await?;
+        Ok(())
+    }
+}
