@@ -11,6 +11,7 @@ import polars
 
 SEOUL = timezone(timedelta(hours=9))
 TABLES = ["openings_v1", "changes_v1", "waiting_v1", "holds_v2", "wanted_v1", "sales_v1", "sell_through_v2", "evenings_v1"]
+OUTCOMES = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"]
 
 
 def plain(value):
@@ -32,8 +33,8 @@ def same(name, of, rows, expected):
         sys.exit(f"{name} is another table in {of}:\n{rows}\n{expected}")
 
 
-folder = Path(sys.argv[1])
-for name in TABLES:
+one, several = map(Path, sys.argv[1:])
+for folder, name in [(one, name) for name in TABLES] + [(several, name) for name in TABLES + OUTCOMES]:
     parquet = str(folder / f"{name}.parquet")
     found = duckdb.read_parquet(parquet)
     columns = found.columns
@@ -47,17 +48,21 @@ for name in TABLES:
     book = openpyxl.load_workbook(folder / f"{name}.xlsx")
     header, *cells = book[name].iter_rows(values_only=True)
     assert list(header) == columns, header
-    same(name, "the workbook", [list(row) for row in cells], rows)
+    blanked = [[None if value == "" else value for value in row] for row in rows]
+    same(name, "the workbook", [list(row) for row in cells], blanked)
 
     lines = (folder / f"{name}.jsonl").read_text().splitlines()
     objects = [json.loads(line) for line in lines]
-    texts = [[from_text(each[column], typed[0][nth]) for nth, column in enumerate(columns)] for each in objects]
+    texts = [[from_text(each[column], value) for column, value in zip(columns, row)] for each, row in zip(objects, typed, strict=True)]
     same(name, "the lines", texts, rows)
 
     comma = duckdb.read_csv(str(folder / f"{name}.csv"), all_varchar=True)
     assert comma.columns == columns, comma.columns
     same(name, "the CSV", [len(row) for row in comma.fetchall()], [len(row) for row in rows])
 
-[hold] = polars.read_parquet(folder / "holds_v2.parquet").to_dicts()
+[hold] = polars.read_parquet(one / "holds_v2.parquet").to_dicts()
 assert hold["seats"] == ["S7", "S8"] and hold["outcome"] == "booked" and hold["booked"] == 2, hold
 assert hold["held_at"] == datetime(2026, 12, 20, 15, 51, 16, 533000, timezone.utc), hold
+
+[(as_of,)] = duckdb.sql(f"SELECT decode(value) FROM parquet_kv_metadata('{several}/showings_v1.parquet') WHERE key = 'as_of'").fetchall()
+assert as_of == "0.12_1.4_2.7_3.39", as_of
