@@ -2,7 +2,7 @@
 
 import json
 import sys
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta, timezone
 from pathlib import Path
 
 import duckdb
@@ -10,7 +10,16 @@ import openpyxl
 import polars
 
 SEOUL = timezone(timedelta(hours=9))
-TABLES = ["openings_v1", "changes_v1", "waiting_v1", "holds_v2", "wanted_v1", "sales_v1", "sell_through_v2", "evenings_v1"]
+TABLES = [
+    "openings_v1",
+    "changes_v1",
+    "waiting_v1",
+    "holds_v2",
+    "wanted_v1",
+    "sales_v1",
+    "sell_through_v2",
+    "evenings_v1",
+]
 OUTCOMES = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"]
 
 
@@ -53,7 +62,10 @@ for folder, name in [(one, name) for name in TABLES] + [(several, name) for name
 
     lines = (folder / f"{name}.jsonl").read_text().splitlines()
     objects = [json.loads(line) for line in lines]
-    texts = [[from_text(each[column], value) for column, value in zip(columns, row)] for each, row in zip(objects, typed, strict=True)]
+    texts = [
+        [from_text(each[column], value) for column, value in zip(columns, row, strict=True)]
+        for each, row in zip(objects, typed, strict=True)
+    ]
     same(name, "the lines", texts, rows)
 
     comma = duckdb.read_csv(str(folder / f"{name}.csv"), all_varchar=True)
@@ -62,7 +74,8 @@ for folder, name in [(one, name) for name in TABLES] + [(several, name) for name
 
 [hold] = polars.read_parquet(one / "holds_v2.parquet").to_dicts()
 assert hold["seats"] == ["S7", "S8"] and hold["outcome"] == "booked" and hold["booked"] == 2, hold
-assert hold["held_at"] == datetime(2026, 12, 20, 15, 51, 16, 533000, timezone.utc), hold
+assert hold["held_at"] == datetime(2026, 12, 20, 15, 51, 16, 533000, UTC), hold
 
-[(as_of,)] = duckdb.sql(f"SELECT decode(value) FROM parquet_kv_metadata('{several}/showings_v1.parquet') WHERE key = 'as_of'").fetchall()
+metadata = f"parquet_kv_metadata('{several}/showings_v1.parquet')"
+[(as_of,)] = duckdb.sql(f"SELECT decode(value) FROM {metadata} WHERE key = 'as_of'").fetchall()
 assert as_of == "0.12_1.4_2.7_3.39", as_of

@@ -17,7 +17,7 @@ use uuid::Uuid;
 
 use crate::every_event::every_event;
 use crate::history::{Fact, batches, records};
-use crate::house::{House, seats, shop, staff};
+use crate::house::{House, evening, seats, shop, staff};
 use crate::numbers::{assert_exported, project, recorded, rows};
 use crate::play::Choice;
 use crate::play::box_office::play_box_office;
@@ -64,6 +64,9 @@ async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_wh
     let (reference, door) = (booked.reference.clone().unwrap(), "Kim's phone".to_owned());
     let arrival = Arrival { reference, showing: None, door, seats: seats("A1"), entered_at: None };
     house.ask(staff(), Command::CheckIn { check_in: CheckInId(Uuid::max()), arrival });
+    // The guest who came in stays checked in on another seat.
+    house.ask(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A6") });
+    house.ask(staff(), Command::Move { booking, seats: seats("A6 A2"), block: Some("broken".to_owned()) });
 
     let database = PostgresDatabase::new().await;
     project(&database, &house.log, 5).await;
@@ -78,7 +81,7 @@ async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_wh
     );
     assert_eq!(
         documented(&database, "-- Who did not turn up?", &["ticket", "seats", "no_shows"]).await,
-        json!([[couple, ["A1", "A2"], 1], [single, ["A4"], 1]])
+        json!([[couple, ["A2", "A6"], 1], [single, ["A4"], 1]])
     );
     assert_eq!(
         documented(&database, "-- What is still owed?", &["reason", "currency", "refunds", "amount"]).await,
