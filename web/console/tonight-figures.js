@@ -37,7 +37,8 @@ function views(shell) {
   /** @type {Record<string, string>} */
   const names = {
     queue: say("The line", "대기열"), booking: say("Seats and bookings", "좌석과 예매"), history: say("Tickets' history", "티켓 이력"),
-    analytics: say("Analytics", "분석"), webhooks: say("Making webhooks", "웹훅 생성"),
+    analytics: say("Analytics", "분석"), "seat-events": say("Analytics: seats", "분석: 좌석"),
+    outcomes: say("Analytics: outcomes", "분석: 결과"), webhooks: say("Making webhooks", "웹훅 생성"),
   };
   const lag = (/** @type {import("./shell.js").Schemas["ViewDocument"]} */ { behind, seen_at: seen }) => {
     if (seen === null) return say("never heard of", "확인된 적 없음");
