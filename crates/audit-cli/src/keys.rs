@@ -22,6 +22,14 @@ pub struct Options {
 }
 
 pub(super) async fn run(config: &Config, Options { source, json }: Options) -> Result<ExitCode, Failure> {
+    if let Some(extract) = reading::extract_at(config, &source)? {
+        if super::write_json(&Vec::<KeyChange>::new(), json.as_deref())? {
+            return Ok(ExitCode::SUCCESS);
+        }
+        let mut text = "an extract has no key changes, only the public receipt keys\n".to_owned();
+        text.extend(extract.header.receipt_keys().map(|key| format!("  `{}`: {}\n", key.id, key.x)));
+        return Ok(terminal::say(&text));
+    }
     let position = source.as_of.as_ref().map_or(u64::MAX, |as_of| as_of.position(KeysChanged::PARTITION));
     let register = logs::logged_keys(config, &reading::place_of(config, &source), position)
         .await

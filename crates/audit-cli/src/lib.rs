@@ -5,6 +5,7 @@
 mod check;
 mod checkpoints;
 mod evidence;
+mod extract;
 mod keys;
 mod reading;
 mod receipt;
@@ -65,14 +66,18 @@ pub enum AuditAct {
     WhatIf(what_if::Options),
     /// List who created, revoked or removed which key, and when.
     Keys(keys::Options),
+    /// Write one opening to a file for auditors, without private keys or other openings.
+    ///
+    /// Every `audit` and `export` command accepts the file as `--log`. It is not a backup.
+    Extract(extract::Options),
 }
 
 /// The log to read.
 #[derive(Debug, Args)]
 pub struct Source {
-    /// Log location: the data directory of `serve`, a `.usher` file, `kafka` for the configured brokers, or
-    /// `kafka:FILE` to use the settings in FILE. Defaults to `kafka` if brokers are configured, otherwise to the
-    /// configured data directory.
+    /// Log location: the data directory of `serve`, a backup or an extract (`.usher`), `kafka` for the
+    /// configured brokers, or `kafka:FILE` to use the settings in FILE. Defaults to `kafka` if brokers are
+    /// configured, otherwise to the configured data directory.
     #[arg(long, value_name = "PLACE")]
     log: Option<Location>,
     /// Read only records before this log position, as given in responses and reports.
@@ -128,6 +133,7 @@ pub async fn run(config: Config, act: AuditAct) -> ExitCode {
         AuditAct::Watch(options) => watch::run(&config, options).await,
         AuditAct::Receipt(options) => receipt::run(&config, options).await,
         AuditAct::Keys(options) => keys::run(&config, options).await,
+        AuditAct::Extract(options) => extract::run(&config, options).await,
         AuditAct::Why(options) => why::run(&config, options).await,
         AuditAct::WhatIf(options) => what_if::run(&config, options).await,
     })

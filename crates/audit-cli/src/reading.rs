@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 use std::io::IsTerminal;
 
 use indicatif::{ProgressBar, ProgressStyle};
+use tracing::warn;
 use usher_audit::history::History;
 use usher_audit::judge::{Judge, Seen};
 use usher_audit::published_heads::Head;
+use usher_backup::extract::{Extract, Header, Trailer};
 use usher_backup::logs::{Location, Origin, Reading};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
@@ -39,28 +41,76 @@ pub(super) fn place_of(config: &Config, source: &Source) -> Location {
     }
 }
 
+/// The extract that `--log` names, if it names one.
+pub(super) fn extract_at(config: &Config, source: &Source) -> Result<Option<Extract>, Failure> {
+    Origin::of(config, &place_of(config, source)).and_then(|origin| origin.extract()).map_err(Failure::log)
+}
+
 /// A log that is read, with who judges it.
 pub(super) struct Opened {
     pub(super) judge: Judge,
     pub(super) place: String,
     pub(super) positions: Vec<(Partition, Offset)>,
+    /// The log's partition count.
+    pub(super) partitions: u32,
+    pub(super) pass_over: Vec<(Partition, Offset)>,
+    /// Where the log ends, if it is an extract.
+    extracted: Option<Trailer>,
     reading: Reading,
 }
 
 impl Opened {
-    /// The whole log, or the partition of one opening.
+    /// The whole log, or the partition of one opening. An extract is read for its own opening.
     pub(super) fn new(config: &Config, source: &Source, only: Option<&OpeningId>) -> Result<Self, Failure> {
         let place = place_of(config, source);
         let origin = Origin::of(config, &place).map_err(Failure::log)?;
-        let partitions = origin.partitions(config).map_err(Failure::log)?;
+        let extract = origin.extract().map_err(Failure::log)?;
+        let extracted = extract.as_ref().map(|extract| (extract.header.clone(), extract.trailer.clone()));
+        let mut pass_over: Vec<_> =
+            config.writer.pass_over.iter().map(|place| (place.partition, place.offset)).collect();
+        let (partitions, only) = match &extracted {
+            None => (origin.partitions(config).map_err(Failure::log)?, only),
+            Some((Header { opening, .. }, _)) if only.is_some_and(|only| only != opening) => {
+                let others = "and has no records of other openings";
+                return Err(Failure::Asked(format!(
+                    "{place} is an extract of opening `{opening}`, {others}"
+                )));
+            }
+            Some((header, trailer)) => {
+                for &offset in &trailer.pass_over {
+                    let position = format!("{}@{offset}", header.partition());
+                    warn!(position, "the organiser excluded this record (writer.pass_over): ask them why");
+                    pass_over.push((header.partition(), offset));
+                }
+                // This also makes the judge ignore what was published of other openings.
+                (header.partitions, Some(&header.opening))
+            }
+        };
         let is_meant =
             |partition: &Partition| only.is_none_or(|only| partition_of(only, partitions) == *partition);
         let positions: Vec<_> = (0..partitions).filter(is_meant).map(|partition| (partition, 0)).collect();
-        let mut reading = Reading::of(&origin, positions.clone()).map_err(Failure::log)?;
-        let pass_over = config.writer.pass_over.iter().map(|place| (place.partition, place.offset)).collect();
-        let mut judge = Judge::new(only.cloned(), pass_over);
+        let mut reading = match extract {
+            Some(extract) => Reading::Extract(Box::new(extract.into_source())),
+            None => Reading::of(&origin, positions.clone()).map_err(Failure::log)?,
+        };
+        let mut judge = Judge::new(only.cloned(), pass_over.clone());
         judge.has_gaps = reading.source().has_gaps();
-        Ok(Self { judge, place: place.to_string(), positions, reading })
+        let extracted = extracted.map(|(_, trailer)| trailer);
+        Ok(Self { judge, place: place.to_string(), positions, partitions, pass_over, extracted, reading })
+    }
+
+    /// The records themselves, for a caller that does not judge them.
+    pub(super) fn source(&mut self) -> &mut dyn usher_log::copy::Source {
+        self.reading.source()
+    }
+
+    /// A receipt issued after an extract was made has a later position, if only because of other
+    /// openings. The extract still proves it as long as it has every record that the receipt covers.
+    fn told(&mut self, mut head: Head) {
+        if let Some(trailer) = self.extracted.as_ref().filter(|trailer| head.seq <= trailer.seq) {
+            head.position = head.position.min(trailer.end);
+        }
+        self.judge.told(head);
     }
 
     /// Judges the next records, up to `as_of`; false when there are no more now.
@@ -90,10 +140,10 @@ impl Opened {
 
     /// What was read, when no more is wanted.
     pub(super) fn ended(self) -> Result<Read, Failure> {
-        let Self { judge, place, positions, mut reading } = self;
+        let Self { judge, place, positions, mut reading, .. } = self;
         let is_cut = match &mut reading {
             Reading::File(source) => source.is_cut().map_err(Failure::log)?,
-            Reading::Log(_) => false,
+            Reading::Log(_) | Reading::Extract(_) => false,
         };
         Ok(Read { judge, place, positions, is_cut })
     }
@@ -128,7 +178,7 @@ pub(super) async fn read_with(
     mut each: impl FnMut(&Seen<'_>),
 ) -> Result<Read, Failure> {
     let mut opened = Opened::new(config, source, only)?;
-    told.into_iter().for_each(|head| opened.judge.told(head));
+    told.into_iter().for_each(|head| opened.told(head));
     let (waiting, mut told) = (Waiting::new(), 0);
     while opened.more(source.as_of.as_ref(), &mut each).await? {
         if opened.judge.records > told + TELL_EVERY {

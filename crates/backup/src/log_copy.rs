@@ -16,6 +16,7 @@ use rustix::fs::Mode;
 use tokio_util::sync::CancellationToken;
 use tracing::info;
 use usher_config::Config;
+use usher_events::event::Signs;
 use usher_keys::Register;
 use usher_log::copy::{Copier, Target};
 use usher_log::embedded::EmbeddedLog;
@@ -83,8 +84,13 @@ pub async fn act(config: Config, act: LogAct, stop: CancellationToken) -> Result
     copying.finish().map_err(failed)
 }
 
-/// The key register that is stored with the log at `place`.
+/// The key register that is stored with the log at `place`. An extract has only the public receipt keys.
 pub async fn stored_register(config: &Config, place: &Location) -> Result<Register, Error> {
+    if let Some(extract) = Origin::of(config, place)?.extract()? {
+        let mut register = Register::default();
+        extract.header.receipt_keys().for_each(|key| register.publish(Signs::Receipts, key));
+        return Ok(register);
+    }
     let (mut side, mut state) = (Side::new(config, place)?, State::default());
     if side.home().is_none() {
         side.inspect(true)?;

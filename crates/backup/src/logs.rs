@@ -16,6 +16,7 @@ use usher_log::tally::Tally;
 use usher_runtime::{RoleError, failed};
 
 use crate::cluster::Cluster;
+use crate::extract::{Extract, ExtractSource};
 
 /// Where a log is.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -67,8 +68,19 @@ impl Origin {
         })
     }
 
+    /// The verified extract, if this is one.
+    pub fn extract(&self) -> Result<Option<Extract>, RoleError> {
+        match self {
+            Self::File(file, _) => Extract::open(file).map_err(failed),
+            Self::Cluster(_) => Ok(None),
+        }
+    }
+
     /// How many partitions the log has: its first record says so.
     pub fn partitions(&self, config: &Config) -> Result<u32, RoleError> {
+        if let Some(extract) = self.extract()? {
+            return Ok(extract.header.partitions);
+        }
         let file = match self {
             Self::Cluster(cluster) => return Ok(cluster.partitions()),
             Self::File(file, _) => file,
@@ -94,6 +106,7 @@ pub fn open(file: &Path) -> Result<Frames, RoleError> {
 pub enum Reading {
     File(FileSource),
     Log(LogSource),
+    Extract(Box<ExtractSource>),
 }
 
 impl Reading {
@@ -102,6 +115,9 @@ impl Reading {
         origin: &Origin,
         from: impl IntoIterator<Item = (Partition, Offset)>,
     ) -> Result<Self, RoleError> {
+        if let Some(extract) = origin.extract()? {
+            return Ok(Self::Extract(Box::new(extract.into_source())));
+        }
         Ok(match origin {
             Origin::Cluster(cluster) => Self::Log(LogSource::new(cluster.log()?, from)),
             Origin::File(file, _) => Self::File(FileSource::new(open(file)?)),
@@ -112,13 +128,17 @@ impl Reading {
         match self {
             Self::File(source) => source,
             Self::Log(source) => source,
+            Self::Extract(source) => &mut **source,
         }
     }
 }
 
-/// The key changes that the log at `place` records before `position`.
+/// The key changes that the log at `place` records before `position`. An extract has none.
 pub async fn logged_keys(config: &Config, place: &Location, position: u64) -> Result<Register, RoleError> {
     let origin = Origin::of(config, place)?;
+    if origin.extract()?.is_some() {
+        return Ok(Register::default());
+    }
     // This also waits for the leaders of a topic that `migrate` has just created.
     if let Origin::Cluster(cluster) = &origin
         && cluster.ends().await?.get(&KeysChanged::PARTITION) == Some(&0)

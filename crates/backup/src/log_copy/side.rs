@@ -14,6 +14,7 @@ use usher_log::tally::Tally;
 use super::Error;
 use super::file::Contents;
 use super::state::{Home, State};
+use crate::extract;
 use crate::inventory::Kind;
 use crate::logs::{Location, Origin, Reading};
 
@@ -28,7 +29,13 @@ pub(super) struct Side {
 
 impl Side {
     pub(super) fn new(config: &Config, place: &Location) -> Result<Self, Error> {
-        Ok(Self { place: place.clone(), origin: Origin::of(config, place)?, file: Contents::default() })
+        let origin = Origin::of(config, place)?;
+        if let Origin::File(path, _) = &origin
+            && extract::is_extract(path)
+        {
+            return Err(Error::Extract(path.clone()));
+        }
+        Ok(Self { place: place.clone(), origin, file: Contents::default() })
     }
 
     /// Whether it is a file that has yet to be written.
@@ -155,6 +162,7 @@ impl Source for UpTo {
         match &self.reading {
             Reading::File(source) => source.so_far(),
             Reading::Log(source) => source.so_far(),
+            Reading::Extract(source) => source.so_far(),
         }
     }
 }

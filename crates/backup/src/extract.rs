@@ -1,0 +1,112 @@
+//! Extracts: one opening's records with the public receipt keys, in a file for auditors.
+//!
+//! Of the partition's other records an extract keeps only what fencing needs: takeovers, and the
+//! tenure and rank of the rest, as runs. Its reader puts placeholders in their place, so an audit
+//! sees the same positions and void records as in the log. `docs/log.md` specifies the format.
+
+mod reader;
+#[cfg(test)]
+mod tests;
+mod writer;
+
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+
+use serde::{Deserialize, Serialize};
+use usher_events::ids::OpeningId;
+use usher_http::key_ring::PublicKey;
+use usher_log::Partition;
+use usher_log::partition::partition_of;
+use usher_log::record::{MAX_RECORD_BYTES, Offset};
+
+pub use self::reader::{Extract, ExtractSource, ReadError};
+pub use self::writer::{Chunk, Extraction, WriteError};
+
+/// Differs from a log's title, so that no release takes an extract for a backup.
+const TITLE: &[u8; 16] = b"usher extract 1\n";
+/// The part of the title that every version has.
+const ANY_VERSION: &[u8] = b"usher extract ";
+
+const HEADER: u8 = b'H';
+const RECORD: u8 = b'R';
+const OMITTED: u8 = b'O';
+const TRAILER: u8 = b'T';
+
+/// A record's value, and room for its header and key.
+const MAX_ITEM_BYTES: usize = MAX_RECORD_BYTES + 256 * 1024;
+/// Keeps the time to read an extract proportional to its size.
+const MAX_RUN: u64 = 65_536;
+
+/// The first item.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Header {
+    pub opening: OpeningId,
+    /// The log's partition count.
+    pub partitions: u32,
+    receipt_keys: Vec<ReceiptKey>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct ReceiptKey {
+    id: String,
+    public_key: String,
+}
+
+impl Header {
+    pub fn new(opening: OpeningId, partitions: u32, mut receipt_keys: Vec<PublicKey>) -> Self {
+        receipt_keys.sort_by(|one, other| (&one.id, &one.x).cmp(&(&other.id, &other.x)));
+        receipt_keys.dedup();
+        let stored = |PublicKey { id, x }| ReceiptKey { id, public_key: x };
+        Self { opening, partitions, receipt_keys: receipt_keys.into_iter().map(stored).collect() }
+    }
+
+    pub fn partition(&self) -> Partition {
+        partition_of(&self.opening, self.partitions)
+    }
+
+    pub fn receipt_keys(&self) -> impl Iterator<Item = PublicKey> {
+        self.receipt_keys.iter().map(|key| PublicKey { id: key.id.clone(), x: key.public_key.clone() })
+    }
+}
+
+/// The last item, which only the checksum follows.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub struct Trailer {
+    /// The offset after the last record of the partition that the extract accounts for.
+    pub end: Offset,
+    /// The `seq` of the opening's last valid record.
+    pub seq: u64,
+    /// The opening's records that the operator listed in `writer.pass_over`.
+    pub pass_over: Vec<Offset>,
+}
+
+/// Omitted records with consecutive offsets and ranks in one tenure.
+#[derive(Debug, Clone, Copy, Default)]
+struct Run {
+    offset: Offset,
+    tenure: u64,
+    n: u64,
+    count: u64,
+}
+
+/// Whether `path` is an extract, intact or not. Whoever opens it next reports why it cannot be read.
+pub fn is_extract(path: &Path) -> bool {
+    title_of(path).is_ok_and(|title| title.starts_with(ANY_VERSION))
+}
+
+/// Why `path` cannot be restored or served.
+pub fn refusal(path: &Path) -> String {
+    format!(
+        "{} is an extract for auditors, not a log or a backup: it has one opening and no private keys. Only \
+         `usher audit` and `usher export` read it",
+        path.display()
+    )
+}
+
+/// As much of the title as the file has.
+fn title_of(path: &Path) -> io::Result<Vec<u8>> {
+    let mut title = Vec::new();
+    File::open(path)?.take(TITLE.len() as u64).read_to_end(&mut title)?;
+    Ok(title)
+}

@@ -1,0 +1,222 @@
+//! Reads an extract as a log with one partition.
+
+use std::fs::File;
+use std::io::{self, BufReader, ErrorKind, Read, Seek, SeekFrom};
+use std::path::{Path, PathBuf};
+
+use async_trait::async_trait;
+use bytes::Bytes;
+use usher_events::ids::{CommandId, Hash};
+use usher_events::time::Timestamp;
+use usher_log::copy::{CopyError, Source};
+use usher_log::embedded::Appended;
+use usher_log::record::{Headers, Offset, Record, StoredRecord};
+use usher_log::wire;
+use uuid::Uuid;
+
+use super::{
+    ANY_VERSION, HEADER, Header, MAX_ITEM_BYTES, MAX_RUN, OMITTED, RECORD, Run, TITLE, TRAILER, Trailer,
+    title_of,
+};
+
+/// The most that `log.partitions` can be.
+const MAX_PARTITIONS: u32 = 1_024;
+const BATCH_RECORDS: usize = 1_024;
+const BATCH_BYTES: usize = 4 * 1024 * 1024;
+/// The value of a placeholder: an event that belongs to no opening and changes nothing.
+const PLACEHOLDER: &[u8] = br#"{"type":"WriterAlive","v":1,"at":0}"#;
+
+/// Why an extract cannot be read.
+#[derive(Debug, thiserror::Error)]
+#[error("{}: {cause}", path.display())]
+pub struct ReadError {
+    path: PathBuf,
+    cause: Cause,
+}
+
+#[derive(Debug, thiserror::Error)]
+enum Cause {
+    #[error("the file is truncated or damaged: it ends too early. Get a complete copy")]
+    Truncated,
+    #[error("the extract is damaged: {0}. Get a new copy, and transfer it as a binary file")]
+    Damaged(&'static str),
+    #[error("the extract has a newer format: use the usher that wrote it")]
+    Newer,
+    #[error(transparent)]
+    Io(io::Error),
+}
+
+impl From<io::Error> for Cause {
+    fn from(error: io::Error) -> Self {
+        if error.kind() == ErrorKind::UnexpectedEof { Self::Truncated } else { Self::Io(error) }
+    }
+}
+
+/// An extract whose checksum was verified, so that no command prints a result for a part of it.
+pub struct Extract {
+    pub header: Header,
+    pub trailer: Trailer,
+    path: PathBuf,
+    /// Positioned after the header.
+    file: BufReader<File>,
+}
+
+impl Extract {
+    /// `None` if `path` is something else.
+    pub fn open(path: &Path) -> Result<Option<Self>, ReadError> {
+        let Ok(title) = title_of(path) else { return Ok(None) };
+        let verified = match title.strip_prefix(ANY_VERSION) {
+            _ if title == TITLE => Self::verify(path),
+            _ if TITLE.starts_with(&title) => Err(Cause::Truncated),
+            Some([b'2'..=b'9', b'\n']) => Err(Cause::Newer),
+            Some(_) => Err(Cause::Damaged("its first line was changed")),
+            None => return Ok(None),
+        };
+        verified.map(Some).map_err(|cause| ReadError { path: path.to_owned(), cause })
+    }
+
+    fn verify(path: &Path) -> Result<Self, Cause> {
+        let mut file = BufReader::with_capacity(256 * 1024, File::open(path)?);
+        file.seek_relative(TITLE.len() as i64)?;
+        let (HEADER, header) = item(&mut file)? else { return Err(Cause::Damaged("it has no header")) };
+        let first = file.stream_position()?;
+        let trailer = loop {
+            if let (TRAILER, trailer) = item(&mut file)? {
+                break trailer;
+            }
+        };
+        let (length, mut checksum) = (file.stream_position()?, [0; blake3::OUT_LEN]);
+        file.read_exact(&mut checksum)?;
+        if file.read(&mut [0])? > 0 {
+            return Err(Cause::Damaged("more data follows its end"));
+        }
+        file.rewind()?;
+        if blake3::Hasher::new().update_reader(file.by_ref().take(length))?.finalize() != checksum {
+            return Err(Cause::Damaged("its checksum does not match"));
+        }
+        file.seek(SeekFrom::Start(first))?;
+        let header = serde_json::from_slice(&header)
+            .ok()
+            .filter(|header: &Header| (1..=MAX_PARTITIONS).contains(&header.partitions))
+            .ok_or(Cause::Damaged("its header is invalid"))?;
+        let trailer =
+            serde_json::from_slice(&trailer).map_err(|_| Cause::Damaged("its trailer is invalid"))?;
+        Ok(Self { header, trailer, path: path.to_owned(), file })
+    }
+
+    pub fn into_source(self) -> ExtractSource {
+        ExtractSource { extract: self, run: Run::default(), next: 0, has_ended: false }
+    }
+}
+
+/// The next item's kind and content.
+fn item(file: &mut impl Read) -> Result<(u8, Bytes), Cause> {
+    let mut head = [0; 5];
+    file.read_exact(&mut head)?;
+    let [kind, length @ ..] = head;
+    let length = u32::from_be_bytes(length) as usize;
+    if length > MAX_ITEM_BYTES || ![HEADER, RECORD, OMITTED, TRAILER].contains(&kind) {
+        return Err(Cause::Damaged("an item has an invalid kind or length"));
+    }
+    let mut content = vec![0; length];
+    file.read_exact(&mut content)?;
+    Ok((kind, content.into()))
+}
+
+/// An extract's records, with a placeholder for each omitted one.
+pub struct ExtractSource {
+    extract: Extract,
+    /// The placeholders that are still to come.
+    run: Run,
+    /// The offset after the last item.
+    next: Offset,
+    has_ended: bool,
+}
+
+impl ExtractSource {
+    fn batch(&mut self) -> Result<Vec<StoredRecord>, Cause> {
+        let (mut records, mut bytes) = (Vec::with_capacity(BATCH_RECORDS), 0);
+        while !self.has_ended && records.len() < BATCH_RECORDS && bytes < BATCH_BYTES {
+            if self.run.count > 0 {
+                records.push(self.placeholder());
+                continue;
+            }
+            let (kind, content) = item(&mut self.extract.file)?;
+            bytes += content.len();
+            match kind {
+                RECORD => records.push(self.record(&content)?),
+                OMITTED => self.run = self.omitted(&content)?,
+                TRAILER if self.next == self.extract.trailer.end => self.has_ended = true,
+                _ => return Err(Cause::Damaged("its items are out of order")),
+            }
+        }
+        Ok(records)
+    }
+
+    fn record(&mut self, content: &Bytes) -> Result<StoredRecord, Cause> {
+        let invalid = || Cause::Damaged("a record is invalid");
+        let ([offset, time, ..], _) = content.as_chunks::<8>() else { return Err(invalid()) };
+        let opening = &self.extract.header.opening;
+        let record = wire::read(&content.slice(16..), Some(opening)).map_err(|_| invalid())?;
+        // An audit of one opening would skip it unchecked.
+        if record.key.as_ref().is_some_and(|key| key != opening) {
+            return Err(Cause::Damaged("it has a record of another opening"));
+        }
+        let offset = u64::from_be_bytes(*offset);
+        self.advance(offset, 1)?;
+        Ok(StoredRecord { offset, appended_at: Timestamp(i64::from_be_bytes(*time)), record })
+    }
+
+    fn omitted(&mut self, content: &[u8]) -> Result<Run, Cause> {
+        let invalid = || Cause::Damaged("a run of omitted records is invalid");
+        let (&[offset, tenure, n, count], []) = content.as_chunks::<8>() else { return Err(invalid()) };
+        let [offset, tenure, n, count] = [offset, tenure, n, count].map(u64::from_be_bytes);
+        // Rank 0 is a takeover, which is never omitted.
+        if n == 0 || !(1..=MAX_RUN).contains(&count) || n.checked_add(count - 1).is_none() {
+            return Err(invalid());
+        }
+        self.advance(offset, count)?;
+        Ok(Run { offset, tenure, n, count })
+    }
+
+    fn advance(&mut self, offset: Offset, count: u64) -> Result<(), Cause> {
+        let next = offset.checked_add(count).filter(|next| offset >= self.next && *next < Offset::MAX);
+        self.next = next.ok_or(Cause::Damaged("its items are out of order"))?;
+        Ok(())
+    }
+
+    fn placeholder(&mut self) -> StoredRecord {
+        let Run { offset, tenure, n, count } = self.run;
+        self.run = Run { offset: offset + 1, tenure, n: n.wrapping_add(1), count: count - 1 };
+        let headers = Headers {
+            tenure,
+            n,
+            seq: 0,
+            command_id: CommandId(Uuid::nil()),
+            digest: Hash::default(),
+            actor: Box::default(),
+            chain: Hash::default(),
+        };
+        let record = Record { key: None, value: PLACEHOLDER.into(), headers };
+        StoredRecord { offset, appended_at: Timestamp(0), record }
+    }
+}
+
+#[async_trait]
+impl Source for ExtractSource {
+    async fn more(&mut self) -> Result<Option<Appended>, CopyError> {
+        let records = self.batch().map_err(|cause| {
+            usher_log::ReadError::Terminal(ReadError { path: self.extract.path.clone(), cause }.to_string())
+        })?;
+        Ok((!records.is_empty()).then(|| Appended { partition: self.extract.header.partition(), records }))
+    }
+
+    /// It keeps Kafka's offsets. Records that a file lacks are refused when the extract is made.
+    fn has_gaps(&self) -> bool {
+        true
+    }
+
+    fn so_far(&self) -> (u64, u64) {
+        (self.next, self.extract.trailer.end)
+    }
+}

@@ -1,0 +1,196 @@
+//! Makes an extract chunk by chunk, so that it can be sent while the log is read.
+
+use std::time::Duration;
+
+use serde::Serialize;
+use usher_events::event::{Event, WriterClaimed};
+use usher_events::ids::OpeningId;
+use usher_log::copy::{CopyError, Source};
+use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
+use usher_log::tenure::{Cursor, Stamp, Verdict};
+use usher_log::{Partition, wire};
+
+use super::{HEADER, Header, MAX_RUN, OMITTED, RECORD, Run, TITLE, TRAILER, Trailer};
+
+const CHUNK_BYTES: usize = 256 * 1024;
+/// How long a source may take to deliver records that it is known to have.
+const READ_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Why no extract could be made.
+#[derive(Debug, thiserror::Error)]
+pub enum WriteError {
+    #[error("the log has no records of opening `{0}`")]
+    UnknownOpening(OpeningId),
+    #[error("the log ends at {partition}.{end}, before position {partition}.{until}")]
+    EndsEarly { partition: Partition, end: Offset, until: Offset },
+    #[error("records {from} to {to} of partition {partition} are missing: use the complete log")]
+    Missing { partition: Partition, from: Offset, to: Offset },
+    #[error("the takeover at offset {0} cannot be read: {1}")]
+    Takeover(Offset, DecodeError),
+    #[error("no record arrived within {READ_TIMEOUT:?}: check that the log is reachable")]
+    TimedOut,
+    #[error(transparent)]
+    Source(#[from] CopyError),
+    #[error("an item cannot be encoded: {0}")]
+    Encoding(#[from] serde_json::Error),
+}
+
+/// The next bytes of an extract.
+pub struct Chunk {
+    pub bytes: Vec<u8>,
+    /// Set in the last chunk.
+    pub trailer: Option<Trailer>,
+}
+
+/// An extract in the making.
+pub struct Extraction {
+    header: Header,
+    partition: Partition,
+    until: Option<Offset>,
+    pass_over: Vec<(Partition, Offset)>,
+    cursor: Cursor,
+    run: Run,
+    trailer: Trailer,
+    buffer: Vec<u8>,
+    hasher: blake3::Hasher,
+}
+
+impl Extraction {
+    /// Extracts the records before `until`, or all of them. Those of `pass_over` that are the opening's
+    /// are listed in the trailer.
+    pub fn new(
+        header: Header,
+        until: Option<Offset>,
+        pass_over: Vec<(Partition, Offset)>,
+    ) -> Result<Self, WriteError> {
+        let mut extraction = Self {
+            partition: header.partition(),
+            header: header.clone(),
+            until,
+            pass_over,
+            cursor: Cursor::default(),
+            run: Run::default(),
+            trailer: Trailer::default(),
+            buffer: TITLE.to_vec(),
+            hasher: blake3::Hasher::new(),
+        };
+        extraction.put_json(HEADER, &header)?;
+        Ok(extraction)
+    }
+
+    /// Reads on in `source`, which starts at the beginning of the partition. A chunk also ends after
+    /// a long stretch of omitted records, so that a download never falls silent.
+    pub async fn next_chunk(&mut self, source: &mut dyn Source) -> Result<Chunk, WriteError> {
+        let begin = self.trailer.end;
+        while self.buffer.len() < CHUNK_BYTES
+            && (self.buffer.is_empty() || self.trailer.end - begin < MAX_RUN)
+        {
+            let more = tokio::time::timeout(READ_TIMEOUT, source.more()).await;
+            let Some(appended) = more.map_err(|_| WriteError::TimedOut)?? else { return self.finish() };
+            if appended.partition != self.partition {
+                continue;
+            }
+            let until = self.until.unwrap_or(Offset::MAX);
+            for stored in appended.records.iter().filter(|stored| stored.offset < until) {
+                self.add(stored, source.has_gaps())?;
+            }
+            if appended.records.last().is_some_and(|last| last.offset + 1 >= until) {
+                self.until = None;
+                return self.finish();
+            }
+        }
+        Ok(Chunk { bytes: self.take(), trailer: None })
+    }
+
+    fn add(&mut self, stored: &StoredRecord, has_gaps: bool) -> Result<(), WriteError> {
+        let (offset, record, from) = (stored.offset, &stored.record, self.trailer.end);
+        if offset > from && (from == 0 || !has_gaps) {
+            return Err(WriteError::Missing { partition: self.partition, from, to: offset - 1 });
+        }
+        self.trailer.end = offset + 1;
+        let verdict = self.cursor.judge(offset, record.stamp());
+        if record.key.as_ref() == Some(&self.header.opening) {
+            if verdict != Verdict::Void {
+                self.trailer.seq = record.headers.seq;
+            }
+            if self.pass_over.contains(&(self.partition, offset)) {
+                self.trailer.pass_over.push(offset);
+            }
+            self.put_record(stored, record);
+        } else if verdict == Verdict::Takeover {
+            let event = record.event().map_err(|error| WriteError::Takeover(offset, error))?;
+            // The audit needs only the time. The writer's address is internal to the deployment.
+            let (address, version, partitions) = (String::new(), String::new(), self.header.partitions);
+            let takeover = WriterClaimed { at: event.at(), address, version, partitions };
+            self.put_record(stored, &Record::of_writer(record.stamp(), &Event::WriterClaimed(takeover))?);
+        } else {
+            self.omit(offset, record.stamp());
+        }
+        Ok(())
+    }
+
+    fn omit(&mut self, offset: Offset, Stamp { tenure, n }: Stamp) {
+        let run = self.run;
+        let continues = run.offset + run.count == offset
+            && run.tenure == tenure
+            && run.n.checked_add(run.count) == Some(n);
+        if !continues || run.count == MAX_RUN {
+            self.end_run();
+            self.run = Run { offset, tenure, n, count: 0 };
+        }
+        self.run.count += 1;
+    }
+
+    fn end_run(&mut self) {
+        let Run { offset, tenure, n, count } = std::mem::take(&mut self.run);
+        if count > 0 {
+            self.put(OMITTED, |out| {
+                out.extend([offset, tenure, n, count].map(u64::to_be_bytes).as_flattened())
+            });
+        }
+    }
+
+    fn put_record(&mut self, at: &StoredRecord, record: &Record) {
+        self.end_run();
+        self.put(RECORD, |out| {
+            out.extend(at.offset.to_be_bytes());
+            out.extend(at.appended_at.0.to_be_bytes());
+            wire::write(record, out);
+        });
+    }
+
+    fn put_json(&mut self, kind: u8, value: &impl Serialize) -> Result<(), WriteError> {
+        let json = serde_json::to_vec(value)?;
+        self.put(kind, |out| out.extend(json));
+        Ok(())
+    }
+
+    fn put(&mut self, kind: u8, content: impl FnOnce(&mut Vec<u8>)) {
+        self.buffer.extend([kind, 0, 0, 0, 0]);
+        let start = self.buffer.len();
+        content(&mut self.buffer);
+        let length = u32::try_from(self.buffer.len() - start).unwrap_or(u32::MAX);
+        self.buffer[start - 4..start].copy_from_slice(&length.to_be_bytes());
+    }
+
+    fn take(&mut self) -> Vec<u8> {
+        self.hasher.update(&self.buffer);
+        std::mem::take(&mut self.buffer)
+    }
+
+    fn finish(&mut self) -> Result<Chunk, WriteError> {
+        let trailer = self.trailer.clone();
+        // A position may follow a marker that Kafka wrote after the last record.
+        if let Some(until) = self.until.filter(|until| trailer.end + 1 < *until) {
+            return Err(WriteError::EndsEarly { partition: self.partition, end: trailer.end, until });
+        }
+        if trailer.seq == 0 {
+            return Err(WriteError::UnknownOpening(self.header.opening.clone()));
+        }
+        self.end_run();
+        self.put_json(TRAILER, &trailer)?;
+        let mut bytes = self.take();
+        bytes.extend(self.hasher.finalize().as_bytes());
+        Ok(Chunk { bytes, trailer: Some(trailer) })
+    }
+}
