@@ -428,6 +428,28 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/openings/{opening}/extracts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Download an extract of the log for auditors. Changes nothing.
+         * @description The file has this opening's records and the public receipt keys, and no private key or other opening. Every
+         *     `usher audit` and `usher export` command accepts it as `--log`. It includes payment references and the reasons
+         *     that staff gave. If an error occurs after the response has begun, the transfer is aborted.
+         */
+        post: operations["download_extract"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/openings/{opening}/flow": {
         parameters: {
             query?: never;
@@ -1594,6 +1616,7 @@ export interface components {
             } | null;
             /**
              * @description The merchant's opaque payment reference: up to 255 printable characters.
+             *     It is stored permanently in the log: omit personal data.
              * @example payment-4711
              */
             payment_reference: string;
@@ -1788,7 +1811,7 @@ export interface components {
             at?: string | null;
             /** @description The ticket's signed code. */
             code?: string | null;
-            /** @description Door name. Defaults to the API key's name. */
+            /** @description Door name. Defaults to the API key's name. It is stored permanently in the log: omit personal data. */
             door?: string | null;
             /** @description Instead of a code: the booking reference as typed by a user, or the booking id if it has no reference. */
             reference?: string | null;
@@ -2791,7 +2814,7 @@ export interface components {
         /** @description A message shown to all visitors. */
         MessageBody: {
             /**
-             * @description Message text; null removes the message.
+             * @description Message text; null removes the message. It is stored permanently in the log: omit personal data.
              * @example The doors open a little later
              */
             message: string | null;
@@ -2800,6 +2823,7 @@ export interface components {
         MoveBody: {
             /**
              * @description Reason for blocking the vacated seats. If omitted, they go on sale.
+             *     It is stored permanently in the log: omit personal data.
              * @example the backrest is broken
              */
             block?: string | null;
@@ -4047,7 +4071,7 @@ export interface components {
              */
             free?: string[] | null;
             /**
-             * @description Human-readable reason for blocking the seats.
+             * @description Human-readable reason for blocking the seats. It is stored permanently in the log: omit personal data.
              * @example a camera stands there
              */
             reason?: string | null;
@@ -6540,7 +6564,7 @@ export interface operations {
     cancel: {
         parameters: {
             query?: {
-                /** @description Staff only: keep the seats off sale, for this reason */
+                /** @description Staff only: keep the seats off sale, for this reason. It is stored permanently in the log: omit personal data. */
                 block?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
@@ -6973,7 +6997,7 @@ export interface operations {
     cancel_seat: {
         parameters: {
             query?: {
-                /** @description Staff only: keep the seat off sale, for this reason */
+                /** @description Staff only: keep the seat off sale, for this reason. It is stored permanently in the log: omit personal data. */
                 block?: string;
                 /** @description Reason, stored permanently in the log and shown in reports; omit personal data */
                 reason?: string;
@@ -7735,6 +7759,82 @@ export interface operations {
                 };
             };
             /** @description Problem `view-behind`: the view has not reached `after`; `view-unavailable`: it cannot be read; `view-filling`: it was lost and is being rebuilt. Retry after `Retry-After` */
+            503: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    download_extract: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                opening: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The extract, streamed */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/octet-stream": string;
+                };
+            };
+            /** @description Problem `malformed` */
+            400: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unauthorized` */
+            401: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `forbidden` */
+            403: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `unknown-opening`; `not-found` from `query` or `projector` */
+            404: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `extract-running`: an instance makes one extract at a time */
+            409: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description Problem `extract-unavailable`: the log cannot be read now */
             503: {
                 headers: {
                     [name: string]: unknown;

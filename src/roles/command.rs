@@ -23,7 +23,7 @@ use usher_runtime::{RoleError, connect, key_rings, listener, metrics};
 
 use super::capabilities::{self, Service};
 use super::health::Ownerless;
-use super::staff::Staff;
+use super::staff::{ExtractLog, Staff};
 use super::{own_address, parts, servers, subjects, topic, versions};
 use crate::{logging, sample};
 
@@ -68,7 +68,9 @@ pub(crate) async fn run(config: Config, sample: bool, shutdown: Shutdown) -> Res
         CommandState { writers: writers.writers(), keys, draw_keys, passes, receipts, claims, join_rates };
     let writing = Writing { state: state.clone(), format: Arc::clone(&format), generated_pass_key: None };
     let registrar = Registrar::new(state.keys.clone(), database.into(), Some(writing));
-    let staff = Staff { registrar, join_rates: Some(Arc::clone(&state.join_rates)), ..staff };
+    let extract_log = ExtractLog { log: Arc::clone(&log) as Arc<dyn Log>, receipts: state.receipts.clone() };
+    let staff =
+        Staff { registrar, join_rates: Some(Arc::clone(&state.join_rates)), log: Some(extract_log), ..staff };
     parts::look_after_beacons(&config, state.clone(), stop.clone())?;
     if sample {
         let adding = add_sample(state.clone(), config.log.partitions, Arc::clone(&format));

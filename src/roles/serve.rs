@@ -11,6 +11,7 @@ use std::time::Duration;
 use futures::future::OptionFuture;
 use secrecy::{ExposeSecret, SecretString};
 use tracing::{info, warn};
+use usher_backup::extract;
 use usher_backup::inventory::{DRAW_KEY, LOG, OPERATOR_HASH, PASS_KEY, RECEIPT_KEY};
 use usher_command::http::CommandState;
 use usher_command::writer::{self, WriterThreads};
@@ -40,7 +41,7 @@ use usher_text::text_file;
 
 use super::capabilities::{self, Service};
 use super::health::{self, Ownerless};
-use super::staff::Staff;
+use super::staff::{ExtractLog, Staff};
 use super::webhooks::Webhooks;
 use super::{parts, subjects};
 use crate::demo::Demo;
@@ -122,7 +123,9 @@ pub(crate) async fn run(config: Config, options: Options, shutdown: Shutdown) ->
     let (outbox, join_rates) = (webhooks.as_ref().map(Webhooks::outbox), Some(Arc::clone(&state.join_rates)));
     let writing = Writing { state: state.clone(), format, generated_pass_key };
     let registrar = Registrar::new(keys.clone(), KeyStore::in_directory(&dir), Some(writing));
-    let staff = Staff { role: "serve", registrar: Arc::clone(&registrar), outbox, join_rates };
+    let extract_log = Some(ExtractLog { log: Arc::clone(&log), receipts: state.receipts.clone() });
+    let staff =
+        Staff { role: "serve", registrar: Arc::clone(&registrar), outbox, join_rates, log: extract_log };
     let (commands, mut openapi) = usher_command::http::router(state.clone(), None);
     let commands = parts::with_gate(&config, &state, commands, None, stop.clone());
     let query_config = parts::query_config(&config);
@@ -189,6 +192,9 @@ pub(crate) async fn run(config: Config, options: Options, shutdown: Shutdown) ->
 
 /// Opens the log in `dir`, which is made where it is not.
 fn open(dir: &Path, partitions: u32) -> Result<Arc<EmbeddedLog>, RoleError> {
+    if let Some(file) = [dir.to_owned(), dir.join(LOG)].iter().find(|file| extract::is_extract(file)) {
+        return Err(RoleError::Other(extract::refusal(file)));
+    }
     privacy::make(dir).map_err(|error| {
         RoleError::Setting(format!("data.dir: {} cannot be created or read: {error}", dir.display()))
     })?;

@@ -2,6 +2,7 @@
 //! views of an opening. Every role has all of them, so that a balancer may send
 //! them wherever their method goes.
 
+mod extracts;
 mod keys;
 mod plan_checks;
 mod rehearsals;
@@ -28,6 +29,7 @@ use usher_runtime::RoleError;
 use usher_runtime::listener::Surroundings;
 use utoipa::openapi::OpenApi;
 
+pub(super) use self::extracts::ExtractLog;
 use super::webhooks;
 
 const COMMON: Common = Common {
@@ -47,6 +49,8 @@ pub(super) struct Staff {
     pub(super) outbox: Option<Arc<dyn Outbox>>,
     /// Where it takes joins.
     pub(super) join_rates: Option<Arc<JoinRateLimits>>,
+    /// Where it makes extracts.
+    pub(super) log: Option<ExtractLog>,
 }
 
 impl Staff {
@@ -59,7 +63,13 @@ impl Staff {
         config: &Config,
     ) -> Result<Self, RoleError> {
         let outbox = database.clone().map(|database| webhooks::outbox_in(database, config)).transpose()?;
-        Ok(Self { role, registrar: Registrar::new(keys, database.into(), None), outbox, join_rates: None })
+        Ok(Self {
+            role,
+            registrar: Registrar::new(keys, database.into(), None),
+            outbox,
+            join_rates: None,
+            log: None,
+        })
     }
 
     /// The routes; what they need is kept fresh until told to stop.
@@ -79,6 +89,7 @@ impl Staff {
         tokio::spawn(stop.clone().run_until_cancelled_owned(registrar.follow(around.readiness.clone())));
         let routes = vitals::routes(&self, around, stop)
             .merge(keys::routes(self.registrar))
+            .merge(extracts::routes(keys.clone(), self.log, config, stop.clone()))
             .merge(plan_checks::routes(keys.clone()))
             .merge(rehearsals::routes(keys.clone(), config.data.dir.clone(), stop.clone()))
             .merge(webhooks::routes(self.outbox, keys));

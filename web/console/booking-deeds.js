@@ -3,6 +3,7 @@
 
 import { seatsIn } from "./arrivals.js";
 import { choice } from "./draft-fields.js";
+import { loggedField } from "./logged-field.js";
 import { field, html, redraw } from "./markup.js";
 import { ask, reasonField } from "./question.js";
 import { moment, placeNames, say, sums, when } from "./say.js";
@@ -68,7 +69,7 @@ function cancellation(shell, booking, places) {
     return shell.send(done, "DELETE", why ? `${path}?block=${encodeURIComponent(why)}` : path, undefined, reason.input.value);
   }
   show();
-  return { show, send, fields: [follows, field(say("To block the seats too, say why (optional)", "좌석도 판매 중지하려면 그 사유 (선택)"), block, "wide"), reason.label] };
+  return { show, send, fields: [follows, loggedField(say("To block the seats too, say why (optional)", "좌석도 판매 중지하려면 그 사유 (선택)"), block, "wide"), reason.label] };
 }
 
 /** @param {Shell} shell @param {Booking} booking @param {string} [seat] Chosen at first */

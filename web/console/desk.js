@@ -9,6 +9,8 @@ import { within } from "../shared/session.js";
 const TIMEOUT_MS = 15_000;
 /** The list of a stadium is long. */
 const FILE_TIMEOUT_MS = 120_000;
+/** As long as usher works on an extract. */
+const LARGE_FILE_TIMEOUT_MS = 3_600_000;
 const TRIES = 3;
 
 /** An answer that is no success; `status` 0 when nobody answered. */
@@ -52,6 +54,9 @@ export class Desk {
 
   /** A file, whole. @param {string} url @returns {Promise<Blob>} */
   async file(url) { return (await this.#fetch("GET", url, undefined, within(FILE_TIMEOUT_MS))).blob().catch(lost); }
+
+  /** A file that usher makes on request. @param {string} url @returns {Promise<Blob>} */
+  async largeFile(url) { return (await this.stream(url, undefined, within(LARGE_FILE_TIMEOUT_MS))).blob().catch(lost); }
 
   /** A command with an id of its own: sent again, it has no second effect.
    * @param {string} method @param {string} url @param {unknown} [body] */

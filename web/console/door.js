@@ -9,7 +9,8 @@ import { doorList, doorListLinks } from "./door-list.js";
 import { askToUndo, askWhoIsHere, nameOf, namesOf, placesOf, wordsOf } from "./door-verdict.js";
 import { typeCounts } from "./fares.js";
 import { small } from "./hall-drawing.js";
-import { button, field, form, html, redraw, story } from "./markup.js";
+import { loggedField } from "./logged-field.js";
+import { button, form, html, redraw, story } from "./markup.js";
 import { clock, number, say, second } from "./say.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
@@ -171,7 +172,7 @@ export async function mount(section, shell) {
   const choice = html("select", { "aria-label": say("Showing", "회차"), onchange: (/** @type {any} */ { target }) => shell.go("door", { showing: target.value }) },
     shell.showings.map((one) => html("option", { value: one.showing, selected: one.showing === showing.showing }, nameOf(one))));
   const fragile = html("p", { class: "soft fragile" }, say("Do not reload this page while there is no network.", "연결이 없을 때는 새로고침하지 마세요."));
-  const foot = html("div", { class: "foot" }, net, fragile, wrong, field(say("This door", "이 출입문"), door),
+  const foot = html("div", { class: "foot" }, net, fragile, wrong, loggedField(say("This door", "이 출입문"), door),
     html("p", { class: "acts" }, say("List to print:", "인쇄용 명단:"), doorListLinks(shell, showing.showing)), latest);
   section.append(
     html("header", {}, html("h2", { class: "unseen" }, say("Door", "입장 확인")), choice, count), camera.node, result,

@@ -3,6 +3,7 @@
 // usher is sent of it.
 
 import { amountsOf, priceOf, pricesOf } from "./amounts.js";
+import { beaconAfter } from "./beacon.js";
 import { isQuestion } from "./file-faults.js";
 import { planOf } from "./hall-layout.js";
 import { phaseFaults, phasesOf } from "./phases.js";
@@ -45,6 +46,7 @@ import { instant } from "./venue-time.js";
  * @property {Time} opens
  * @property {Time} drains
  * @property {Time} closes
+ * @property {boolean} hasBeacon
  * @property {DraftHall[]} halls
  * @property {{hall: string, titles: Titles, starts: Time, ends: Time, externalId?: string}[]} showings
  * @property {boolean} isRoomOnly A waiting room for another site, without halls or showings
@@ -68,7 +70,7 @@ const LATE_S = 3_600;
  * @param {string} key @param {string} zone @param {boolean} hasShop @returns {Draft} */
 export const blank = (key, zone, hasShop) => ({
   key, zone, id: "", titles: { en: "", ko: "" }, poster: "", opens: { local: "" }, drains: { local: "" }, closes: { local: "" }, halls: [], showings: [],
-  isRoomOnly: false, phases: [],
+  hasBeacon: false, isRoomOnly: false, phases: [],
   policy: {
     ...Object.fromEntries(allRules().map(({ name, usual }) => [name, usual])),
     payment: hasShop ? "merchant" : "none", only_while_seats_last: true, sold_until_s: 0,
@@ -182,6 +184,9 @@ export function lacks(draft, now, taken) {
       closes <= opens && say("The sale would end before it opens", "판매 종료가 오픈보다 빠릅니다"),
       closes <= now && say("The end of the sale has passed", "판매 종료 시각이 이미 지났습니다"),
       draft.drains.local !== "" && !(opens < drains && drains < closes) && say("The line must close while the sale is on", "대기열 마감은 판매 중이어야 합니다"),
+      draft.hasBeacon && opens <= now && say("With a beacon, tickets must open in the future", "난수 비콘을 쓰려면 오픈 시각이 미래여야 합니다"),
+      draft.hasBeacon && opens < closes && closes <= Date.parse(beaconAfter(opens).round_at)
+        && say("The sale would end before the beacon's draw", "비콘 추첨 전에 판매가 끝납니다"),
     ],
     hall: draft.isRoomOnly ? [] : [
       halls.length === 0 && say("It needs a hall", "상영관이 필요합니다"),
@@ -237,6 +242,7 @@ export function bodyOf(draft) {
   return {
     ...named(titles), poster: poster.trim() || undefined,
     opens_at: at(opens), closes_at: at(closes), ...(drains.local && { drains_at: at(drains) }),
+    ...(draft.hasBeacon && { beacon: beaconAfter(instant(opens, zone)) }),
     policy: { ...policyOf(draft), phases: phasesOf(laterPhases(draft), zone) },
     plans: Object.fromEntries(halls.map(({ id, plan }) => [id, plan?.seating])),
     details: Object.fromEntries(halls.map((hall) => [hall.id, detailsOf(hall)])),

@@ -92,8 +92,8 @@ function maker(shell) {
       field(say("Role", "역할"), role), field(say("For", "대상"), prefix),
       html("button", { class: "main" }, say("Make the key", "키 만들기"))),
     html("p", { class: "soft" }, say(
-      "If a key gets lost, withdraw it and make another.",
-      "키를 잃어버리면 회수하고 새로 만드세요.")));
+      "The name is kept in the log for good, and auditors see it: use a post, not a person's name. If a key gets lost, withdraw it and make another.",
+      "이름은 기록에 영구히 남고 감사자도 볼 수 있으니 실명 대신 창구나 직책을 쓰세요. 키를 잃어버리면 회수하고 새로 만드세요.")));
 }
 
 /** @type {import("./screens.js").Mount} */

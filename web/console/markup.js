@@ -59,6 +59,13 @@ export function form(attributes, act, ...children) {
 /** @param {string} label @param {Node} control @param {string} [className] */
 export const field = (label, control, className) => html("label", { class: className }, html("span", {}, label), " ", control);
 
+/** @param {Blob} file @param {string} name */
+export function saveFile(file, name) {
+  const href = URL.createObjectURL(file);
+  html("a", { href, download: name }).click();
+  URL.revokeObjectURL(href);
+}
+
 /** Terms and their values; one without a value is left out. @param {Content[][]} rows */
 export const facts = (rows) => html("dl", { class: "facts" }, rows.filter(([, value]) => value || value === 0)
   .map(([term, value]) => html("div", {}, html("dt", {}, term), html("dd", {}, value))));

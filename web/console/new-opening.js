@@ -37,7 +37,7 @@ async function schedule(shell, opening, body, draft) {
   void showFansLink(opening);
 }
 
-/** For what the steps do not ask, such as a beacon. @param {Shell} shell */
+/** For what the steps do not ask, such as titles in more languages. @param {Shell} shell */
 function asJson(shell) {
   const [id, text] = [html("input", { name: "opening", required: true }), html("textarea", { name: "body", required: true, rows: 8, spellcheck: "false" })];
   const send = () => {
@@ -65,6 +65,19 @@ function whatStep(work) {
 }
 
 /** @param {Work} work */
+function beaconSwitch({ draft, live, changed }) {
+  const tick = html("input", {
+    name: "beacon", type: "checkbox", checked: draft.hasBeacon, oninput: ({ target }) => { draft.hasBeacon = target.checked; changed(); },
+  });
+  return html("div", { class: "beacon" },
+    html("label", { class: "tick" }, tick, " ", say("Draw with a public randomness beacon (drand)", "공개 난수 비콘(drand)으로 추첨")),
+    html("small", {}, say("Without it, whoever holds the draw key can choose the winner.", "비콘이 없으면 추첨 키를 가진 사람이 당첨자를 고를 수 있습니다.")),
+    live(() => draft.hasBeacon && html("small", {}, say(
+      "The draw takes place a minute after tickets open, and you cannot postpone the opening after you publish. Unless draw.beacon_url is set on the server, an operator must paste the beacon's value under Rules.",
+      "추첨은 오픈 1분 뒤에 하며, 공개한 뒤에는 오픈을 미룰 수 없습니다. 서버에 draw.beacon_url 설정이 없으면 운영자가 규칙 화면에서 난수를 직접 전달해야 합니다."))));
+}
+
+/** @param {Work} work */
 function whenStep(work) {
   const { draft, shell, live, changed } = work;
   const zones = [...new Set([draft.zone, "UTC", ...Intl.supportedValuesOf("timeZone")])].sort().map((zone) => [zone]);
@@ -78,6 +91,7 @@ function whenStep(work) {
     live(() => (instant(draft.opens, draft.zone) <= shell.now()
       ? say("That time has passed: it opens as soon as it is published, first come, first served.", "이미 지난 시각입니다. 공개하자마자 선착순으로 오픈합니다.")
       : say("Being early in the lobby is no advantage: the order is drawn when tickets open.", "대기실에 일찍 온다고 유리하지 않습니다. 오픈할 때 순서를 추첨합니다."))),
+    beaconSwitch(work),
   ];
 }
 
@@ -94,7 +108,8 @@ function worth({ halls, showings, isRoomOnly }) {
 function publishStep({ draft, shell }) {
   const body = bodyOf(draft);
   const ahead = [
-    [body.opens_at, say("The order is drawn, and the sale begins.", "순서를 추첨하고 판매를 시작합니다.")],
+    ...(body.beacon ? [[body.opens_at, say("The lobby closes.", "대기실을 마감합니다.")]] : []),
+    [body.beacon?.round_at ?? body.opens_at, say("The order is drawn, and the sale begins.", "순서를 추첨하고 판매를 시작합니다.")],
     [body.closes_at, say("The sale ends.", "판매가 끝납니다.")],
     ...body.policy.phases.map((phase) => [phase.starts_at, phaseText(phase)]),
     ...body.showings.map((showing) => [showing.starts_at, titled(showing)]),
@@ -122,7 +137,8 @@ function publishStep({ draft, shell }) {
       ...ahead.map(([at, text]) => [moment(at, draft.zone), text]),
     ]),
     html("p", {}, say(`Times, rules and showings can still be changed afterwards; the short name ${idOf(draft)} can’t.`,
-      `공개한 뒤에도 시간, 규칙, 회차는 바꿀 수 있습니다. 짧은 이름(${idOf(draft)})은 바꿀 수 없습니다.`)),
+      `공개한 뒤에도 시간, 규칙, 회차는 바꿀 수 있습니다. 짧은 이름(${idOf(draft)})은 바꿀 수 없습니다.`),
+    draft.hasBeacon && say(" The beacon fixes the time of the draw, so tickets cannot open later.", " 추첨 시각은 비콘으로 고정되므로 오픈을 미룰 수는 없습니다.")),
     html("p", { class: "acts" },
       button(say("Publish it for everybody", "모두에게 공개하기"), publish, { class: "main", name: "publish" })),
   ];

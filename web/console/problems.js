@@ -7,6 +7,7 @@ const KOREAN = {
   archived: "보관된 티켓 오픈은 변경할 수 없습니다.",
   "booking-cancelled": "취소된 예매입니다.",
   "code-replaced": "재발급되어 더 이상 쓸 수 없는 코드입니다.",
+  "extract-running": "다른 발췌본을 내려받는 중입니다. 끝난 뒤에 다시 시도하세요.",
   "hall-in-use": "이미 판매 중인 좌석과 맞지 않는 배치도입니다.",
   "hold-booked": "이미 예매된 선점입니다.",
   "hold-over": "선점 시간이 끝났습니다.",

@@ -2,6 +2,7 @@
 // Questions before what hurts: what will happen, the harmless answer first and in focus,
 // and where many are concerned, their number to be typed.
 
+import { loggedField } from "./logged-field.js";
 import { field, html } from "./markup.js";
 import { say } from "./say.js";
 
@@ -51,7 +52,7 @@ export const ask = async (question) => await choose(question) === "yes";
 /** Where staff say why, for the log. */
 export function reasonField() {
   const input = html("input", { name: "reason", maxlength: 300, autocomplete: "off" });
-  return { input, label: field(say("Reason, for the log (optional)", "사유, 기록에 남습니다 (선택)"), input, "wide") };
+  return { input, label: loggedField(say("Reason (optional)", "사유 (선택)"), input, "wide") };
 }
 
 /** @param {string} title @param {(string | false)[]} lines */

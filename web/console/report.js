@@ -3,6 +3,7 @@
 
 import { curve } from "./chart.js";
 import { allBookings } from "./door-list.js";
+import { extractPanel } from "./extract.js";
 import { small } from "./hall-drawing.js";
 import { button, html, table } from "./markup.js";
 import { counted, moment, number, say, sums, titled, when } from "./say.js";
@@ -141,5 +142,6 @@ export async function mount(section, shell) {
     part("refusals", say("What people were refused", "무엇이 안 됐나"), refusals.length > 0
       ? bars(refusals.map((/** @type {any} */ { reason, count }) => [refusal(reason), count]))
       : html("p", { class: "soft" }, say("Nothing so far. It is counted once a minute.", "아직 없습니다. 1분마다 집계합니다."))),
+    shell.may("manage") ? extractPanel(shell) : "",
   );
 }

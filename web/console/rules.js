@@ -1,9 +1,11 @@
 // @ts-check
 // What an operator changes in an opening that is published: rules, times, halls and showings.
 
+import { relayUrl } from "./beacon.js";
 import { whoDidWhat } from "./acts.js";
 import { changes, patchOf, read, show, timeField, titleFields, titlesOf, venueFields } from "./edits.js";
 import { acceptsDuplicates } from "./external-ids.js";
+import { loggedField } from "./logged-field.js";
 import { field, form, html, redraw } from "./markup.js";
 import { phasesForm, phasesTitle } from "./phases-editor.js";
 import { planFiles } from "./plan-files.js";
@@ -106,7 +108,8 @@ function beaconForm(shell, { source, round }) {
   };
   return form({ id: "beacon", class: "fields" }, bring,
     html("p", {}, say(`The draw waits for round ${round} of ${source}, and for no other.`,
-      `추첨은 ${source}의 ${round}번 라운드만 사용합니다.`)),
+      `추첨은 ${source}의 ${round}번 라운드만 사용합니다.`), " ",
+      html("a", { href: relayUrl(round), target: "_blank", rel: "noreferrer" }, say("Get it from drand", "drand에서 가져오기"))),
     field(say("The round as drand's relays answer it", "drand 릴레이가 응답한 라운드"), pasted, "wide"),
     html("button", {}, say("Bring", "전달")));
 }
@@ -127,7 +130,7 @@ export async function mount(section, shell) {
       folded(say("Title, poster and times", "제목, 포스터, 시간"), times),
       folded(say("Add a hall's plan", "좌석 배치도 추가"), planForm(shell, plan)),
       folded(say("Add a showing", "회차 추가"), showingForm(shell, plan)), round),
-    html("div", {}, field(say("Reason for your next action, for the log (optional)", "다음 조치의 사유, 기록에 남습니다 (선택)"),
+    html("div", {}, loggedField(say("Reason for your next action (optional)", "다음 조치의 사유 (선택)"),
       reason, "wide"), acts));
   return {
     refresh() {

@@ -1,7 +1,8 @@
 // @ts-check
 // What an operator does to the whole sale. A pause asks nothing, because it can be undone.
 
-import { button, field, html } from "./markup.js";
+import { loggedField } from "./logged-field.js";
+import { button, html } from "./markup.js";
 import { ask, choose, reasonField } from "./question.js";
 import { counted, people, say, titled } from "./say.js";
 import { uuid } from "../shared/digest.js";
@@ -41,7 +42,7 @@ export async function message(shell) {
       "모두의 화면에 바로 보이고, 언제든 바꾸거나 지울 수 있습니다.")],
     fields: [
       html("p", { class: "acts" }, ready(say("Sold out", "매진"), SOLD_OUT), ready(say("A short break", "잠시 멈춤"), BREAK)),
-      field(say("The message", "안내 문구"), text),
+      loggedField(say("The message", "안내 문구"), text),
     ],
     no: say("Don't", "보내지 않기"),
     instead: { remove: shown !== null && say("Take it away", "안내 지우기") },

@@ -2,7 +2,8 @@
 // What the box office does to seats.
 
 import { faresOf } from "./fares.js";
-import { field, html } from "./markup.js";
+import { loggedField } from "./logged-field.js";
+import { html } from "./markup.js";
 import { ask } from "./question.js";
 import { counted, say, sums } from "./say.js";
 import { uuid } from "../shared/digest.js";
@@ -37,7 +38,7 @@ export async function block({ shell, showing, seats }) {
   const reason = html("input", { name: "reason", required: true, maxlength: 200, autocomplete: "off" });
   const isSure = await ask({
     title: say(`Take ${namesOf(seats)} off sale?`, `${namesOf(seats)} 판매를 중지할까요?`),
-    fields: [field(say("Reason", "사유"), reason, "wide")],
+    fields: [loggedField(say("Reason", "사유"), reason, "wide")],
     no: say("Don't", "그만두기"), yes: say("Block", "판매 중지"),
   });
   const done = `${say("Blocked:", "판매를 중지했습니다:")} ${namesOf(seats)}`;

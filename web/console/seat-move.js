@@ -3,7 +3,8 @@
 
 import { referenceOf } from "./booking-deeds.js";
 import { faresOf } from "./fares.js";
-import { acts, button, field, form, html, redraw } from "./markup.js";
+import { loggedField } from "./logged-field.js";
+import { acts, button, form, html, redraw } from "./markup.js";
 import { counted, say } from "./say.js";
 import { idsOf, namesOf, totalOf } from "./seat-deeds.js";
 
@@ -46,7 +47,7 @@ export function moving(shell, { booking, from, look, list }, ended) {
       html("p", {}, say(`Choose ${count} of the same price on the plan, those that they keep too.`,
         `배치도에서 같은 가격의 ${count}을 고르세요. 그대로 둘 좌석도 고릅니다.`)),
       swap,
-      field(say("Broken? Say how, and what they leave is blocked", "파손이면 사유를 쓰세요. 비는 좌석은 판매 중지됩니다"), broken, "wide"),
+      loggedField(say("Broken? Say how, and what they leave is blocked", "파손이면 사유를 쓰세요. 비는 좌석은 판매 중지됩니다"), broken, "wide"),
       acts([agree, button(say("Leave them where they are", "그대로 두기"), () => ended(from))]),
       html("p", { class: "soft" },
         say("The reference and the amount paid stay the same, and the shop is told.", "예매 번호와 결제 금액은 그대로이고, 예매 사이트에 알립니다."))),

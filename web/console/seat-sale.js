@@ -4,7 +4,8 @@
 import { amountOf, priceOf, unclearAmount } from "./amounts.js";
 import { choice } from "./draft-fields.js";
 import { currencyOf, faresOf, typeTitle } from "./fares.js";
-import { button, field, html, redraw, table } from "./markup.js";
+import { loggedField } from "./logged-field.js";
+import { button, html, redraw, table } from "./markup.js";
 import { ask } from "./question.js";
 import { say, sums } from "./say.js";
 import { idsOf, namesOf } from "./seat-deeds.js";
@@ -59,8 +60,8 @@ export async function book({ shell, showing, seats, prices }, held) {
   const isSure = await ask({
     title: say(`Book ${namesOf(seats)}?`, `${namesOf(seats)} 좌석을 예매할까요?`),
     lines: currency ? [say("No money moves here. Revenue and refunds use these amounts.", "여기서는 결제되지 않습니다. 매출과 환불은 이 금액을 따릅니다.")] : [],
-    fields: [...(currency || hasTypes ? [fares] : []), field(say("Receipt or note to find it by (optional; it is kept for good, so no names)",
-      "영수증 번호나 메모 (선택, 지울 수 없으니 이름은 쓰지 마세요)"), payment, "wide")],
+    fields: [...(currency || hasTypes ? [fares] : []), loggedField(say("Receipt or note to find it by (optional)",
+      "영수증 번호나 메모 (선택)"), payment, "wide")],
     no: say("Don't", "그만두기"), yes: say("Book", "예매하기"),
   });
   if (!isSure) return;

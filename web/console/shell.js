@@ -7,7 +7,7 @@ import { showDock } from "./dock.js";
 import { overridden, priceListOf } from "./fares.js";
 import { hallOf } from "./hall-drawing.js";
 import { showLine } from "./line.js";
-import { byId, html } from "./markup.js";
+import { byId, html, saveFile } from "./markup.js";
 import { notice } from "./notices.js";
 import { OpeningsList } from "./openings-list.js";
 import { doorShift } from "./remembered.js";
@@ -265,9 +265,7 @@ export class Shell {
 
   /** @param {string} path @param {Asked} asked @param {string} name */
   async save(path, asked, name) {
-    const href = URL.createObjectURL(await this.desk.file(this.#url(path, asked)));
-    html("a", { href, download: name }).click();
-    URL.revokeObjectURL(href);
+    saveFile(await this.desk.file(this.#url(path, asked)), name);
   }
 
   /** @param {string} text */

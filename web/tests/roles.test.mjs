@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { says, signedIn } from "./console.mjs";
+import { goTo, says, signedIn } from "./console.mjs";
 import { protectSites } from "./gate.mjs";
 import { twoHalls } from "./halls.mjs";
-import { DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
+import { BINARY, DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 
 const skip = !process.env.USHER_KAFKA__BROKERS && "needs the servers of `compose/stack run`";
 
@@ -36,6 +36,11 @@ test("from the lobby to a booking that staff see, behind a proxy that tells comm
   const staff = await signedIn(context, service, { opening });
   await says(staff, "[data-figure=booked]", /^2$/);
   await says(staff, "#call", "All is well.");
+  // The proxy must send this to `command`, because `query` cannot read the log.
+  await goTo(staff, "report");
+  const [extract] = await Promise.all([staff.waitForEvent("download"), staff.click("[name=extract]")]);
+  const { stdout } = await promisify(execFile)(BINARY, ["audit", "check", "--log", await extract.path(), "--json", "-"], { env: {} });
+  assert.equal(JSON.parse(stdout).totals.bookings, 1);
   await done(context);
 });
 

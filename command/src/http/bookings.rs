@@ -34,6 +34,7 @@ struct BookingBody {
     #[schema(value_type = uuid::Uuid)]
     hold: HoldId,
     /// The merchant's opaque payment reference: up to 255 printable characters.
+    /// It is stored permanently in the log: omit personal data.
     #[schema(value_type = String, example = "payment-4711")]
     payment_reference: PaymentReference,
     /// The seats that were paid for, by `seat_guid`. If the hold's seats differ, a refund is due. If omitted, the
@@ -104,7 +105,8 @@ async fn confirm(
     security(("merchant" = []), ("operator" = []), ("visitor" = [])),
     params(
         ("opening" = String, Path), ("booking" = uuid::Uuid, Path),
-        ("block" = Option<String>, Query, description = "Staff only: keep the seats off sale, for this reason")
+        ("block" = Option<String>, Query, description = "Staff only: keep the seats off sale, for this reason. \
+            It is stored permanently in the log: omit personal data.")
     ),
     responses(
         (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
@@ -147,7 +149,8 @@ impl Cancellation {
     security(("merchant" = []), ("operator" = []), ("visitor" = [])),
     params(
         ("opening" = String, Path), ("booking" = uuid::Uuid, Path), ("seat" = String, Path),
-        ("block" = Option<String>, Query, description = "Staff only: keep the seat off sale, for this reason")
+        ("block" = Option<String>, Query, description = "Staff only: keep the seat off sale, for this reason. \
+            It is stored permanently in the log: omit personal data.")
     ),
     responses(
         (status = 200, description = "Cancelled, now or earlier; returns the current booking", body = BookingAnswer),
@@ -176,6 +179,7 @@ struct MoveBody {
     #[schema(value_type = Vec<String>, example = json!(["G8", "G9"]))]
     seats: Vec<SeatId>,
     /// Reason for blocking the vacated seats. If omitted, they go on sale.
+    /// It is stored permanently in the log: omit personal data.
     #[schema(example = "the backrest is broken")]
     block: Option<String>,
 }

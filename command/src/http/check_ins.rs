@@ -31,7 +31,7 @@ struct CheckInBody {
     /// The showing that this door admits to. If omitted, any showing is accepted.
     #[schema(value_type = Option<String>)]
     showing: Option<ShowingId>,
-    /// Door name. Defaults to the API key's name.
+    /// Door name. Defaults to the API key's name. It is stored permanently in the log: omit personal data.
     door: Option<String>,
     /// The seats whose guests are arriving, by `seat_guid`. If omitted, all that are not checked in yet.
     #[schema(value_type = Option<Vec<String>>)]

@@ -74,7 +74,7 @@ state_change!(
 #[derive(Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 struct MessageBody {
-    /// Message text; null removes the message.
+    /// Message text; null removes the message. It is stored permanently in the log: omit personal data.
     #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required = true, example = "The doors open a little later")]
     message: Option<String>,

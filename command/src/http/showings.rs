@@ -225,7 +225,7 @@ struct SeatChanges {
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>)]
     block: Option<Vec<SeatId>>,
-    /// Human-readable reason for blocking the seats.
+    /// Human-readable reason for blocking the seats. It is stored permanently in the log: omit personal data.
     #[serde(default)]
     #[schema(example = "a camera stands there")]
     reason: Option<String>,

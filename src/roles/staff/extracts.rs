@@ -1,0 +1,204 @@
+//! `usher audit extract` as a download. It is a `POST` because proxies send those to `command`,
+//! and `query` cannot read the log.
+
+use std::io;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use axum::body::Body;
+use axum::extract::State;
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::{IntoResponse, Response};
+use futures::StreamExt;
+use serde::Deserialize;
+use tokio::runtime::Handle;
+use tokio::sync::{Mutex, mpsc};
+use tokio_util::sync::CancellationToken;
+use tracing::{info, warn};
+use usher_backup::extract::{Chunk, Extraction, Header, WriteError};
+use usher_config::Config;
+use usher_events::ids::OpeningId;
+use usher_http::auth::{Keys, Right};
+use usher_http::body::{Path, Query};
+use usher_http::key_ring::PublicKey;
+use usher_http::problem::Problem;
+use usher_http::receipt::ReceiptKeys;
+use usher_log::copy::LogSource;
+use usher_log::record::Offset;
+use usher_log::{Log, Partition};
+use utoipa::openapi::RefOr;
+use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, Schema, SchemaFormat, Type};
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+use super::Nothing;
+
+/// After each chunk the extraction pauses this many times as long as it worked, so it takes at most
+/// a quarter of a core. A low thread priority would stall the writer whenever they share a lock.
+const PAUSE_FACTOR: u32 = 3;
+/// Well below the minute of silence after which proxies give up.
+const MAX_PAUSE: Duration = Duration::from_secs(5);
+/// A client that stops reading loses its turn after this.
+const SEND_TIMEOUT: Duration = Duration::from_secs(60);
+const MAX_DURATION: Duration = Duration::from_secs(3_600);
+
+/// What a role that reads the log brings to this route.
+#[derive(Clone)]
+pub(in crate::roles) struct ExtractLog {
+    pub(in crate::roles) log: Arc<dyn Log>,
+    pub(in crate::roles) receipts: Option<Arc<ReceiptKeys>>,
+}
+
+#[derive(Clone)]
+struct Extracts {
+    keys: Keys,
+    log: Option<ExtractLog>,
+    partitions: u32,
+    pass_over: Vec<(Partition, Offset)>,
+    turn: Arc<Mutex<()>>,
+    stop: CancellationToken,
+}
+
+pub(super) fn routes(
+    keys: Keys,
+    log: Option<ExtractLog>,
+    config: &Config,
+    stop: CancellationToken,
+) -> OpenApiRouter {
+    let pass_over = config.writer.pass_over.iter().map(|at| (at.partition, at.offset)).collect();
+    let (partitions, turn) = (config.log.partitions, Arc::default());
+    let state = Extracts { keys, log, partitions, pass_over, turn, stop };
+    OpenApiRouter::new().routes(routes!(download_extract)).with_state(state)
+}
+
+/// The response body, for the OpenAPI document.
+struct ExtractFile;
+
+impl utoipa::PartialSchema for ExtractFile {
+    fn schema() -> RefOr<Schema> {
+        let binary = SchemaFormat::KnownFormat(KnownFormat::Binary);
+        ObjectBuilder::new().schema_type(Type::String).format(Some(binary)).into()
+    }
+}
+
+impl utoipa::ToSchema for ExtractFile {}
+
+/// Download an extract of the log for auditors. Changes nothing.
+///
+/// The file has this opening's records and the public receipt keys, and no private key or other opening. Every
+/// `usher audit` and `usher export` command accepts it as `--log`. It includes payment references and the reasons
+/// that staff gave. If an error occurs after the response has begun, the transfer is aborted.
+#[utoipa::path(
+    post, path = "/v1/openings/{opening}/extracts", tag = "console",
+    security(("operator" = [])),
+    params(("opening" = String, Path)),
+    responses(
+        (status = 200, description = "The extract, streamed", body = inline(ExtractFile),
+            content_type = "application/octet-stream"),
+        (status = 404, description = "Problem `unknown-opening`; `not-found` from `query` or `projector`"),
+        (status = 409, description = "Problem `extract-running`: an instance makes one extract at a time"),
+        (status = 503, description = "Problem `extract-unavailable`: the log cannot be read now")
+    )
+)]
+async fn download_extract(
+    State(state): State<Extracts>,
+    Path(opening): Path<OpeningId>,
+    _: Query<Nothing>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let Extracts { keys, log, partitions, pass_over, turn, stop } = state;
+    let by = Arc::clone(keys.caller(&headers)?.with(Right::Manage, Some(&opening))?);
+    let ExtractLog { log, receipts } =
+        log.ok_or_else(|| Problem::not_found("only `serve` and `command` make extracts"))?;
+    let turn = turn.try_lock_owned().map_err(|_| {
+        Problem::new(StatusCode::CONFLICT, "extract-running", "Another extract is being downloaded")
+            .detail("try again when it has finished")
+    })?;
+    info!(%by, %opening, "making an extract");
+    let disposition = format!("attachment; filename=\"{opening}.usher\"");
+    let receipt_keys = receipts.as_deref().map(public_keys).transpose()?.unwrap_or_default();
+    let header = Header::new(opening.clone(), partitions, receipt_keys);
+    let source = LogSource::new(log, [(header.partition(), 0)]);
+    let extraction = Extraction::new(header, None, pass_over).map_err(Problem::internal)?;
+
+    let (sender, mut receiver) = mpsc::channel(1);
+    let runtime = Handle::current();
+    // Reading the embedded log blocks, and hashing must stay off the workers that answer visitors.
+    tokio::task::spawn_blocking(move || {
+        runtime.block_on(async {
+            let last = tokio::select! {
+                last = send_chunks(extraction, source, &sender) => last,
+                () = tokio::time::sleep(MAX_DURATION) => Err(unavailable("it took too long")),
+                () = stop.cancelled() => Err(unavailable("this instance is stopping")),
+                () = sender.closed() => return,
+            };
+            if let Err(problem) = &last {
+                warn!(%opening, ?problem, "the extract was not completed");
+            }
+            // A client that has the whole file may ask for the next one at once.
+            drop(turn);
+            drop(stop.run_until_cancelled(sender.send_timeout(last, SEND_TIMEOUT)).await);
+        })
+    });
+
+    let first = receiver.recv().await.ok_or_else(|| Problem::internal("the extraction ended early"))??;
+    // Without the last chunk the body must fail, or a client would save a truncated file.
+    let rest = futures::stream::unfold(first.trailer.is_none().then_some(receiver), async |receiver| {
+        let mut receiver = receiver?;
+        Some(match receiver.recv().await {
+            Some(Ok(Chunk { bytes, trailer })) => (Ok(bytes), trailer.is_none().then_some(receiver)),
+            _ => (Err(io::Error::other("the extract was not completed")), None),
+        })
+    });
+    let body = Body::from_stream(futures::stream::iter([Ok(first.bytes)]).chain(rest));
+    let headers = [
+        ("content-type", "application/octet-stream"),
+        ("content-disposition", &disposition),
+        ("cache-control", "no-store"),
+        ("x-accel-buffering", "no"),
+    ];
+    Ok((headers, body).into_response())
+}
+
+/// Sends every chunk but the last, which it returns.
+async fn send_chunks(
+    mut extraction: Extraction,
+    mut source: LogSource,
+    sender: &mpsc::Sender<Result<Chunk, Problem>>,
+) -> Result<Chunk, Problem> {
+    loop {
+        let began = Instant::now();
+        let chunk = extraction.next_chunk(&mut source).await.map_err(|error| match error {
+            WriteError::UnknownOpening(_) => {
+                Problem::new(StatusCode::NOT_FOUND, "unknown-opening", "Opening not found")
+            }
+            error => unavailable(error.to_string()),
+        })?;
+        if chunk.trailer.is_some() {
+            return Ok(chunk);
+        }
+        let pause = (began.elapsed() * PAUSE_FACTOR).min(MAX_PAUSE);
+        let sent = sender.send_timeout(Ok(chunk), SEND_TIMEOUT).await;
+        sent.map_err(|_| unavailable("the client stopped reading"))?;
+        tokio::time::sleep(pause).await;
+    }
+}
+
+/// The keys that `/.well-known/usher-receipts.json` lists.
+fn public_keys(receipts: &ReceiptKeys) -> Result<Vec<PublicKey>, Problem> {
+    #[derive(Deserialize)]
+    struct KeySet {
+        keys: Vec<Jwk>,
+    }
+    #[derive(Deserialize)]
+    struct Jwk {
+        kid: String,
+        x: String,
+    }
+    let KeySet { keys } = serde_json::from_slice(&receipts.published()).map_err(Problem::internal)?;
+    Ok(keys.into_iter().map(|Jwk { kid, x }| PublicKey { id: kid, x }).collect())
+}
+
+fn unavailable(why: impl Into<String>) -> Problem {
+    Problem::unavailable("extract-unavailable", why)
+}

@@ -1,0 +1,18 @@
+// @ts-check
+// drand's quicknet, the public randomness beacon that a draw can wait for.
+
+const CHAIN = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
+/** When round 1 was published. */
+const GENESIS_MS = 1_692_803_367_000;
+const PERIOD_MS = 3_000;
+/** Time for pages and observers to save the list of the lobby before anybody knows the round. */
+const DELAY_MS = 60_000;
+
+/** The first round that is published at least a minute after tickets open. @param {number} opensMs */
+export function beaconAfter(opensMs) {
+  const periods = Math.ceil((opensMs + DELAY_MS - GENESIS_MS) / PERIOD_MS);
+  return { source: "drand-quicknet", round: periods + 1, round_at: new Date(GENESIS_MS + periods * PERIOD_MS).toISOString() };
+}
+
+/** @param {number} round */
+export const relayUrl = (round) => `https://api.drand.sh/${CHAIN}/public/${round}`;
