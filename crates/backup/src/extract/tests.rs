@@ -61,7 +61,12 @@ fn partition() -> Vec<StoredRecord> {
         of("theirs", 8, (second, 1), 3),
         of("theirs", 10, (second, 2), 4),
         of("ours", 11, (second, 3), 2),
-        of("theirs", 12, (7, 7), 5),
+        // Neighbours that differ only in their tenure, then only by a gap in rank.
+        of("theirs", 12, (second, 4), 5),
+        of("theirs", 13, (7, 5), 5),
+        takeover(14, 30),
+        of("theirs", 15, (named(30, 14), 1), 6),
+        of("theirs", 16, (named(30, 14), 3), 8),
     ]
 }
 
@@ -104,11 +109,11 @@ async fn an_extract_has_the_logs_positions_and_verdicts_but_only_its_own_records
     let bytes = chunks(&log, None, true).await.unwrap().concat();
     let (trailer, records) = read(&bytes).await.unwrap();
     assert_eq!(verdicts(&records), verdicts(&log));
-    assert_eq!((trailer.end, trailer.seq, trailer.pass_over), (13, 2, vec![3]));
+    assert_eq!((trailer.end, trailer.seq, trailer.pass_over), (17, 2, vec![3]));
     let (own, others): (Vec<_>, Vec<_>) = records.iter().partition(|stored| stored.record.key.is_some());
     assert_eq!(own, [&log[3], &log[6], &log[10]]);
     let times: Vec<_> = others.iter().map(|stored| stored.record.event().unwrap().at().0).collect();
-    assert_eq!(times, [1_000, 0, 0, 0, 0, 1_000, 0, 0, 0]);
+    assert_eq!(times, [1_000, 0, 0, 0, 0, 1_000, 0, 0, 0, 0, 1_000, 0, 0]);
     let text = String::from_utf8_lossy(&bytes);
     assert!(!text.contains("theirs") && !text.contains("10.0.0.7"));
     assert_eq!(chunks(&records, None, true).await.unwrap().concat(), bytes, "an extract of the extract");
@@ -120,7 +125,7 @@ async fn an_extract_ends_at_the_requested_position_and_needs_every_record_before
     let (trailer, records) = read(&chunks(&log, Some(7), false).await.unwrap().concat()).await.unwrap();
     assert_eq!((trailer.seq, verdicts(&records)), (1, verdicts(&log[..7])));
     assert!(matches!(chunks(&log, Some(3), true).await, Err(WriteError::UnknownOpening(_))));
-    assert!(matches!(chunks(&log, Some(15), true).await, Err(WriteError::EndsEarly { end: 13, .. })));
+    assert!(matches!(chunks(&log, Some(19), true).await, Err(WriteError::EndsEarly { end: 17, .. })));
     assert!(matches!(chunks(&log, None, false).await, Err(WriteError::Missing { from: 9, to: 9, .. })));
     assert!(matches!(chunks(&log[1..], None, true).await, Err(WriteError::Missing { from: 0, .. })));
 }
