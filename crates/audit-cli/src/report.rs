@@ -29,6 +29,9 @@ pub struct Options {
     /// Report language.
     #[arg(long, value_enum, default_value = "en")]
     lang: Lang,
+    /// Leave out free text typed by staff, such as reasons and messages, which can contain names.
+    #[arg(long)]
+    omit_reasons: bool,
 }
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
@@ -43,10 +46,11 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
         },
         version: env!("CARGO_PKG_VERSION"),
     };
-    let figures = report.figures();
+    let redacted = options.omit_reasons.then(|| report.without_reasons());
+    let figures = redacted.map_or_else(|| report.figures(), |report| report.figures());
     super::write_json(&figures, options.json.as_deref())?;
     if let Some(file) = &options.html {
-        super::write(file, &report.html())?;
+        super::write(file, &redacted.map_or_else(|| report.html(), |report| report.html()))?;
     }
     Ok(if figures.held { ExitCode::SUCCESS } else { BROKEN.into() })
 }

@@ -1,45 +1,56 @@
-//! One page to hand over: what was promised, what happened, and what proves it.
+//! The audit report: what was promised, what happened, and the evidence.
 //!
-//! The same log, position, language and time zone give the same bytes.
+//! The same records of the opening, evidence, language and time zone give the same bytes. Nothing may depend on
+//! other openings, because an extract has to give the same report as the whole log.
 
-/// A sentence in the page's language.
-macro_rules! say {
-    ($page:expr, $english:literal, $korean:literal $(,)?) => {
-        match $page.language {
-            $crate::words::Language::English => format!($english),
-            $crate::words::Language::Korean => format!($korean),
-        }
-    };
+/// A message from `messages/*/report.ftl` in the page's language.
+macro_rules! t {
+    ($page:expr, $($message:tt)*) => { $crate::messages::say!($page.report.language, $($message)*) };
 }
 
+mod benefit_tables;
+mod benefits;
 mod checks;
 mod drawing;
 mod figures;
+mod limits;
 mod money;
 mod order;
 mod plot;
+mod policy;
 mod proof;
 mod removals;
 mod seats;
 mod staff_actions;
 mod timeline;
+mod verdict;
 mod wrong;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use maud::{DOCTYPE, Markup, PreEscaped, html};
 use sha2::{Digest as _, Sha256};
+use usher_events::event::{Event, LobbyClosed};
+use usher_events::ids::ActedBy;
 use usher_events::time::Timestamp;
 
-use crate::history::History;
+use crate::history::{Act, History};
 use crate::judge::Judge;
-use crate::words::{Clock, Language};
+use crate::referee::Rule;
+use crate::words::{Clock, Language, name};
 
+pub use benefits::{Benefit, BenefitKind, Case, TemporaryRule};
 pub use figures::Figures;
+pub use limits::{Question, Unprovable};
 pub use removals::{Removal, SourceRuling};
 
 const STYLE: &str = include_str!("report/page.css");
+/// The most rows of a table, unless it sets its own limit.
+const ROWS: usize = 50;
+/// The most seats or queue numbers that one sentence names.
+const NAMED: usize = 12;
 
-/// What a report is made of.
+/// The inputs of a report.
 #[derive(Debug, Clone, Copy)]
 pub struct Report<'a> {
     pub history: &'a History,
@@ -50,123 +61,226 @@ pub struct Report<'a> {
     pub version: &'a str,
 }
 
-/// A report while it is written.
-struct Page<'a> {
-    report: Report<'a>,
-    history: &'a History,
-    clock: &'a Clock,
-    language: Language,
-    figures: Figures,
-    /// When it opened: charts count from there.
-    opened: Timestamp,
-}
-
-/// Users' text as text.
-fn text(text: &str) -> String {
-    let mut safe = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '&' => safe += "&amp;",
-            '<' => safe += "&lt;",
-            '>' => safe += "&gt;",
-            '"' => safe += "&quot;",
-            _ => safe.push(letter),
-        }
-    }
-    safe
-}
-
-/// A hash that may break into lines.
-fn code(hash: &impl ToString) -> String {
-    let digits = hash.to_string();
-    let parts: Vec<&str> = (0..digits.len()).step_by(8).filter_map(|at| digits.get(at..at + 8)).collect();
-    format!("<code>{}</code>", parts.join("<wbr>"))
-}
-
-impl Report<'_> {
+impl<'a> Report<'a> {
     /// The figures for programs.
     pub fn figures(&self) -> Figures {
-        Figures::of(self)
+        Figures::of(self, false)
     }
 
     /// The page.
     pub fn html(&self) -> String {
-        let page = Page {
-            report: *self,
-            history: self.history,
-            clock: self.clock,
-            language: self.language,
-            figures: self.figures(),
-            opened: self.history.began_at(),
-        };
-        page.html()
+        Page::new(*self, self.figures()).html()
+    }
+
+    /// The same report without free text typed by staff, which can contain names.
+    pub fn without_reasons(self) -> WithoutReasons<'a> {
+        WithoutReasons(self)
     }
 }
 
-impl Page<'_> {
+/// A report that omits reasons, messages and the details of violations, and says so.
+#[derive(Debug, Clone, Copy)]
+pub struct WithoutReasons<'a>(Report<'a>);
+
+impl WithoutReasons<'_> {
+    /// The figures for programs.
+    pub fn figures(&self) -> Figures {
+        Figures::of(&self.0, true)
+    }
+
+    /// The page.
+    pub fn html(&self) -> String {
+        Page::new(self.0, self.figures()).html()
+    }
+}
+
+/// A report that is being rendered. Each module adds its section.
+struct Page<'a> {
+    report: Report<'a>,
+    history: &'a History,
+    clock: &'a Clock,
+    figures: Figures,
+    /// When the sale opened, or is scheduled to. Charts count from there.
+    opened: Timestamp,
+}
+
+/// A hash that may wrap.
+fn code(hash: &impl ToString) -> Markup {
+    let digits = hash.to_string();
+    let parts = (0..digits.len()).step_by(8).filter_map(|at| digits.get(at..at + 8));
+    html! { code { @for part in parts { (part) wbr; } } }
+}
+
+fn figure(title: &str, caption: &str, content: Markup) -> Markup {
+    html! { figure { figcaption { h3 { (title) } " " p { (caption) } } (content) } }
+}
+
+/// An actor header without its reason: `kind:name`.
+fn who(actor: &str) -> String {
+    let ActedBy { kind, name, .. } = ActedBy::read(actor);
+    format!("{kind}:{name}")
+}
+
+impl<'a> Page<'a> {
+    fn new(report: Report<'a>, figures: Figures) -> Self {
+        Self {
+            report,
+            history: report.history,
+            clock: report.clock,
+            figures,
+            opened: report.history.began_at(),
+        }
+    }
+
     fn html(&self) -> String {
-        let opening = self.history.opening.as_ref().map_or("", |opening| opening.as_str());
-        let chain = self.history.last.1.to_string();
-        let foot = format!("{opening}, {} records, chain {}", self.history.records, &chain[..32]);
-        let style = STYLE.replace("THE-LOG", &foot);
-        let allowed = STANDARD.encode(Sha256::digest(&style));
-        let title = text(self.history.title());
-        let language = match self.language {
-            Language::English => "en",
-            Language::Korean => "ko",
+        let Figures { opening, records, chain, .. } = &self.figures;
+        // The footer goes into the style sheet unescaped: an opening id has no quotes or angle brackets.
+        let footer = t!(self, "footer", opening = opening.as_str(), records = *records, chain = &chain[..32]);
+        let style = STYLE.replace("THE-LOG", &footer);
+        let hash = STANDARD.encode(Sha256::digest(&style));
+        let page = html! {
+            (DOCTYPE)
+            html lang=(t!(self, "language")) {
+                head {
+                    meta charset="utf-8";
+                    meta name="viewport" content="width=device-width, initial-scale=1";
+                    meta http-equiv="Content-Security-Policy" content={ "default-src 'none'; style-src 'sha256-" (hash) "'" };
+                    title { (t!(self, "report")) ": " (self.history.title()) }
+                    style { (PreEscaped(&style)) }
+                }
+                body {
+                    (self.verdict())
+                    main {
+                        (self.halls()) (self.broken()) (self.checks()) (self.benefits()) (self.timeline())
+                        (self.order()) (self.draw()) (self.removals()) (self.seats()) (self.money())
+                        (self.staff_actions()) (self.wrong()) (self.proof())
+                    }
+                }
+            }
+            "\n"
         };
-        let name = say!(self, "Audit report", "감사 보고서");
-        let body = [
-            self.head(),
-            "<main>\n".to_owned(),
-            self.halls(),
-            self.broken(),
-            self.checks(),
-            self.timeline(),
-            self.order(),
-            self.draw(),
-            self.removals(),
-            self.seats(),
-            self.money(),
-            self.staff_actions(),
-            self.wrong(),
-            self.proof(),
-            "</main>\n".to_owned(),
-        ]
-        .concat();
-        format!(
-            "<!doctype html>\n<html lang=\"{language}\">\n<head>\n<meta charset=\"utf-8\">\n\
-             <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-             <meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'sha256-{allowed}'\">\n\
-             <title>{name}: {title}</title>\n<style>{style}</style>\n</head>\n<body>\n{body}</body>\n</html>\n"
-        )
+        page.into_string()
     }
 
-    /// A part of the page: a question, its answer, and the evidence.
-    fn section(&self, id: &str, question: &str, answer: &str, evidence: &str) -> String {
-        format!("<section id=\"{id}\">\n<h2><small>{question}</small> {answer}</h2>\n{evidence}</section>\n")
+    /// The question `{id}-question`, its answer, and the evidence.
+    fn section(&self, id: &str, answer: &str, evidence: Markup) -> Markup {
+        let question = t!(self, &format!("{id}-question"));
+        html! { "\n" section id=(id) { h2 { small { (question) } " " (answer) } (evidence) } }
     }
 
-    fn time(&self, at: Timestamp) -> String {
-        format!("<time>{}</time>", self.clock.time(at))
+    /// A table of the first `most` items, with the headings `column-*`. `cells` renders one row.
+    fn table<T>(
+        &self,
+        class: &str,
+        columns: &[&str],
+        most: usize,
+        items: impl ExactSizeIterator<Item = T>,
+        cells: impl Fn(T) -> Markup,
+    ) -> Markup {
+        let all = items.len();
+        html! {
+            @if all > 0 {
+                table class=(class) {
+                    (self.columns(columns))
+                    tbody { @for item in items.take(most) { "\n" tr { (cells(item)) } } }
+                }
+                (self.not_listed(all.saturating_sub(most)))
+            }
+        }
     }
 
-    /// The name of a showing, with its hall where several have the same.
+    fn columns(&self, columns: &[&str]) -> Markup {
+        html! {
+            thead { tr {
+                @for column in columns {
+                    th.n[matches!(*column, "count" | "amount")] scope="col" { (t!(self, &format!("column-{column}"))) }
+                }
+            } }
+        }
+    }
+
+    fn not_listed(&self, rest: usize) -> Markup {
+        html! { @if rest > 0 { p.note { (t!(self, "not-listed", n = rest)) } } }
+    }
+
+    /// A count with its unit, such as `2 seats`.
+    fn n(&self, unit: &str, number: impl TryInto<u64>) -> String {
+        t!(self, &format!("n-{unit}"), n = number.try_into().unwrap_or_default())
+    }
+
+    fn and_more(&self, list: String, rest: usize) -> String {
+        if rest == 0 { list } else { t!(self, "and-more", list = list, n = rest) }
+    }
+
+    /// Free text typed by staff. Every such text must pass through here, so that it can be omitted.
+    fn quote(&self, text: Option<&str>) -> Markup {
+        html! { @if let Some(text) = text.filter(|_| !self.figures.reasons_omitted) { " “" (text) "”" } }
+    }
+
+    fn date_time(&self, at: Timestamp) -> String {
+        format!("{} {}", self.clock.day(at), self.clock.time(at))
+    }
+
+    fn time(&self, at: Timestamp) -> Markup {
+        html! { time { (self.date_time(at)) } }
+    }
+
+    fn duration(&self, ms: i64) -> String {
+        if ms < 1_000 { t!(self, "unit-ms", n = ms.max(0)) } else { self.report.language.lasting(ms) }
+    }
+
+    /// `operator kim`.
+    fn actor(&self, actor: &str) -> String {
+        let ActedBy { kind, name, .. } = ActedBy::read(actor);
+        t!(self, "actor", kind = kind, name = name)
+    }
+
+    /// The title of a showing, or its hall and start where the title does not identify it.
     fn showing(&self, at: u32) -> String {
         let Some(shown) = self.history.halls.shown(at) else { return String::new() };
-        let title = &shown.showing.title;
+        let (title, starts_at) = (&shown.showing.title, shown.showing.starts_at);
         let same = self.history.halls.showings.iter().filter(|other| other.showing.title == *title).count();
-        let hall = shown.hall.name();
         if same > 1 || title == self.history.title() {
-            let when = self.clock.minute(shown.showing.starts_at);
-            return text(&format!("{hall}, {when}"));
+            return format!(
+                "{}, {} {}",
+                shown.hall.name(),
+                self.clock.day(starts_at),
+                self.clock.minute(starts_at)
+            );
         }
-        text(title)
+        title.clone()
     }
 
-    /// `G7 G8 in Hall 1`.
+    /// `G7 G8 (Evening)`.
     fn seats_at(&self, showing: u32, seats: &[u32]) -> String {
-        let (seats, place) = (text(&self.history.halls.called(showing, seats)), self.showing(showing));
-        say!(self, "{seats} in {place}", "{place} {seats}")
+        let (named, rest) = seats.split_at(seats.len().min(NAMED));
+        let named = self.and_more(self.history.halls.called(showing, named), rest.len());
+        format!("{named} ({})", self.showing(showing)).trim_start().to_owned()
+    }
+
+    fn held(&self, rule: Rule) -> bool {
+        self.report.judge.referee.broken_of(rule) == 0
+    }
+
+    /// The heading of a section about one rule.
+    fn answer(&self, rule: Rule) -> String {
+        t!(self, &format!("{}-{}", name(&rule), if self.held(rule) { "held" } else { "broken" }))
+    }
+
+    /// False for a gate, or an opening without showings so far.
+    fn has_seats(&self) -> bool {
+        !self.history.halls.showings.is_empty()
+    }
+
+    fn first_act(&self, kind: &str) -> Option<&'a Act> {
+        self.history.acts.iter().find(|act| act.event.kind() == kind)
+    }
+
+    fn lobby(&self) -> Option<&'a LobbyClosed> {
+        if let Event::LobbyClosed(event) = &*self.first_act("LobbyClosed")?.event {
+            Some(event)
+        } else {
+            None
+        }
     }
 }

@@ -5,7 +5,9 @@ use jiff::tz::TimeZone;
 use serde::Serialize;
 use usher_events::time::Timestamp;
 
-/// The languages that people are told things in.
+use crate::messages::say;
+
+/// The languages of reports and explanations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Language {
     #[default]
@@ -47,29 +49,25 @@ const DAY: i64 = 24 * HOUR;
 impl Language {
     /// `0.4 s`, `58 s`, `2 min 24 s`, `3 h 5 min`, `2 days`.
     pub fn lasting(self, ms: i64) -> String {
-        let [second, minute, hour, day] = match self {
-            Self::English => [" s", " min", " h", " days"],
-            Self::Korean => ["초", "분", "시간", "일"],
-        };
         let ms = ms.max(0);
-        let two = |large: i64, name: &str, small: i64, small_name: &str| {
-            let (whole, rest) = (ms / large, ms % large / small);
-            if rest == 0 { format!("{whole}{name}") } else { format!("{whole}{name} {rest}{small_name}") }
+        let unit = |id: &str, number: i64| say!(self, id, n = number);
+        let two = |large: i64, id: &str, small: i64, small_id: &str| match ms % large / small {
+            0 => unit(id, ms / large),
+            rest => format!("{} {}", unit(id, ms / large), unit(small_id, rest)),
         };
-        if ms < 20_000 && ms % SECOND >= 50 {
-            return format!("{}.{}{second}", (ms + 50) / SECOND, (ms + 50) % SECOND / 100);
-        }
         match ms {
-            ..MINUTE => format!("{}{second}", ms / SECOND),
-            MINUTE..HOUR => two(MINUTE, minute, SECOND, second),
-            HOUR..DAY => two(HOUR, hour, MINUTE, minute),
-            _ if ms / DAY == 1 && self == Self::English => "1 day".to_owned(),
-            _ => format!("{}{day}", ms / DAY),
+            ..20_000 if ms % SECOND >= 50 => {
+                say!(self, "unit-s", n = format!("{}.{}", (ms + 50) / SECOND, (ms + 50) % SECOND / 100))
+            }
+            ..MINUTE => unit("unit-s", ms / SECOND),
+            MINUTE..HOUR => two(MINUTE, "unit-min", SECOND, "unit-s"),
+            HOUR..DAY => two(HOUR, "unit-h", MINUTE, "unit-min"),
+            _ => unit("unit-days", ms / DAY),
         }
     }
 }
 
-/// Tells times in one place's zone.
+/// Formats times in one time zone.
 #[derive(Debug, Clone)]
 pub struct Clock {
     zone: TimeZone,
@@ -134,14 +132,10 @@ impl Clock {
     /// `Tuesday 15 December 2026`, `2026년 12월 15일 화요일`.
     pub fn date(&self, at: Timestamp, language: Language) -> String {
         let at = self.zoned(at);
-        match language {
-            Language::English => at.strftime("%A %-d %B %Y").to_string(),
-            Language::Korean => {
-                let day = usize::from(at.weekday().to_monday_zero_offset().unsigned_abs());
-                let day = ["월", "화", "수", "목", "금", "토", "일"][day.min(6)];
-                format!("{}년 {}월 {}일 {day}요일", at.year(), at.month(), at.day())
-            }
-        }
+        let part = |format: &str| at.strftime(format).to_string();
+        let weekday = say!(language, "weekday", name = part("%A"));
+        let month = say!(language, "month", name = part("%B"));
+        say!(language, "date", weekday = weekday, day = part("%-d"), month = month, year = part("%Y"))
     }
 
     /// How far the zone is ahead of UTC, in seconds.

@@ -1,1 +1,403 @@
 # The audit report.
+
+## Units and shared words
+
+language = en
+report = Audit report
+footer = { $opening }, records: { $records }, chain { $chain }
+date = { $weekday } { $day } { $month } { $year }
+month = { $name }
+weekday = { $name }
+unit-ms = { $n } ms
+unit-s = { $n } s
+unit-min = { $n } min
+unit-h = { $n } h
+unit-days = { $n ->
+    [one] 1 day
+   *[other] { $n } days
+}
+n-seats = { $n ->
+    [one] 1 seat
+   *[other] { $n } seats
+}
+n-visitors = { $n ->
+    [one] 1 visitor
+   *[other] { $n } visitors
+}
+n-tickets = { $n ->
+    [one] 1 queue ticket
+   *[other] { $n } queue tickets
+}
+n-bookings = { $n ->
+    [one] 1 booking
+   *[other] { $n } bookings
+}
+n-cases = { $n ->
+    [one] 1 case
+   *[other] { $n } cases
+}
+n-times = { $n ->
+    [one] once
+   *[other] { $n } times
+}
+n-checkpoints = { $n ->
+    [one] 1 signed checkpoint
+   *[other] { $n } signed checkpoints
+}
+n-receipts = { $n ->
+    [one] 1 receipt
+   *[other] { $n } receipts
+}
+amount = { $currency ->
+    [KRW] { $amount } won
+   *[other] { $amount } { $currency }
+}
+actor = { $kind ->
+    [operator] operator { $name }
+    [merchant] shop { $name }
+    [visitor] the visitor
+    [timer] timer
+   *[other] { $kind } { $name }
+}
+staff = Staff
+source = source
+queue-number = No. { $list }
+and-more = { $list } and { $n } more
+not-listed = { $n } more not listed.
+omitted = Omitted
+setting-off = off
+setting-changed = { $setting } from { $from } to { $to }
+
+## Table columns
+
+column-after = First record after
+column-amount = Amount
+column-before = Last record before
+column-count = Count
+column-due = Refund due since
+column-event = Event
+column-example = Example
+column-finding = Finding
+column-gap = Gap
+column-kind = Kind
+column-number = No.
+column-payments = Payments
+column-position = Position
+column-promise = What was promised
+column-reason = Reason
+column-removed = Removed
+column-result = Result
+column-shown = What the log shows
+column-total = Total
+column-value = Value
+column-what = Action
+column-when = When
+column-who = Who
+
+## Verdict
+
+as-of = as of { $time } (all times: { $zone })
+verdict-held = All { $rules } rules held.
+verdict-unprovable = { $n } things could not be checked.
+verdict-broken = { $broken ->
+    [one] 1 of { $rules } rules was broken.
+   *[other] { $broken } of { $rules } rules were broken.
+}
+lead-opened = The queue opened on { $date } at { $time }.
+lead-scheduled = The opening was scheduled for { $date } at { $time }, and admissions had not started by the last record.
+lead-joined = { $visitors } joined.
+lead-no-showings = This opening has no showings, so it sold no seats.
+lead-sold = Visitors have booked { $sold } of the { $seats } on public sale.
+lead-sold-out = It first sold out at { $time }.
+lead-cancelled = { $n ->
+    [one] The organiser cancelled 1 showing.
+   *[other] The organiser cancelled { $n } showings.
+}
+lead-not-closed = The opening had not closed by the last record.
+notice-draw = The organiser could influence the draw.
+notice-no-beacon = This opening has no beacon (a public random value). Whoever holds the draw key can try queue tickets until one wins, and so choose a winner. The log would not show it.
+notice-late-lobby = The lobby closed only after the beacon (a public random value) was due. Whoever holds the draw key could have known the result in advance and chosen a winner.
+notice-evidence = Evidence:
+evidence-none = only the organiser’s log. It was not compared with any checkpoint or receipt, so a log that was consistently rewritten or cut off would pass.
+evidence = the log was compared with { $checkpoints } and { $receipts }, which cover the first { $covered } of its { $records } records. { $witnesses ->
+    [0] No witness signature was verified.
+   *[other] Cosigned by: { $names }.
+}
+notice-omitted = Reasons and messages typed by staff are omitted from this report, as are the details of any violation, because they can contain names.
+
+## Checks
+
+broken-question = Which rules were broken?
+broken-answer = { $n ->
+    [one] The log shows 1 violation.
+   *[other] The log shows { $n } violations.
+}
+checks-question = What was checked?
+checks-answer = { $rules } rules, and { $questions } questions that the log cannot answer.
+checks-note = The promises are the policy at opening time, or the latest policy if that time has not come. Later changes appear in blue below each promise. Each event is checked against the policy that applied to it.
+finding-held = Held
+finding-changed = Held, as changed
+finding-broken = Broken
+finding-unknown = Could not be checked
+promise-draw = A draw decides the order of the lobby.
+promise-numbers = Later arrivals queue behind the lobby, in order of arrival.
+promise-order = Nobody is admitted ahead of a waiting visitor with a lower number.
+promise-capacity = At most { $visitors } admitted or inside at once.
+promise-entry = Visitors enter and choose seats only after admission.
+promise-seats = No seat has two holders.
+promise-shares = At most { $seats } for each visitor.
+promise-payments = Each payment is settled once.
+promise-deadlines = No admission, visit or hold expires before its deadline.
+promise-joins = Joins follow the rules for sign-in, addresses and rejoining.
+promise-removals = Only operators remove queue tickets, and they give a reason.
+promise-returns = Returned seats are withheld if the policy requires it.
+promise-phases = Sale phases start on time and as announced.
+promise-events = Every event was possible at its time, and its details are consistent.
+promise-unchanged = The records form an unbroken chain that matches the evidence, if any.
+shown-nothing = No cases occurred.
+shown-no-draw = No draw had taken place.
+shown-no-lobby = The lobby was empty, so there was nothing to draw.
+shown-draw = Queue tickets drawn: { $n }. Repeating the draw gives the same order.
+shown-numbers = Numbers assigned on arrival: { $n }, none out of order.
+shown-order = Admissions: { $n }, none out of turn.
+shown-capacity = The peak was { $n }.
+shown-entry = Visits: { $n }, each after an admission.
+shown-seats = Seats held: { $n }, never by two holders at once.
+shown-shares = Bookings: { $n }, none over the limit that applied to it. Staff have no limit.
+shown-payments = Confirmations: { $n }. Booked: { $bookings }. Not booked, refund required: { $refunds }.
+shown-deadlines = None expired early, unless the organiser ended it.
+shown-joins = Joins checked: { $n }.
+shown-removals = Queue tickets removed: { $n }.
+shown-returns = Seats withheld: { $n }.
+shown-phases = Scheduled phases started: { $n }.
+shown-events = Events checked: { $n }.
+shown-unchanged = Records linked by hashes: { $n }.
+
+## What a log cannot prove
+
+limit-away = Were skipped visitors really away?
+limit-away-why = Only the server saw their signals. Marked away or missed their turn: { $n }.
+limit-left = Did visitors really leave by choice?
+limit-left-why = Visitors do not sign their requests. Recorded departures: { $n }.
+limit-anonymous = Did one person have several places?
+limit-anonymous-why = For some or all of the time, the policy did not require visitors to sign in.
+limit-claims = Were signed-in visitors real and eligible?
+limit-claims-why = The log has pseudonyms, but neither the sign-in claims nor their groups.
+limit-sources = Were the network addresses real?
+limit-sources-why = The log has only their pseudonyms. Joins with neither an address nor a sign-in: { $n }.
+limit-actors = Who really performed the staff actions?
+limit-actors-why = The log names a key, not the person who used it. Staff actions: { $n }.
+limit-payments = Was the money really paid?
+limit-payments-why = The log has only the word of the shop or staff. Reported payments: { $n }.
+limit-refunds = Did the refunds arrive?
+limit-refunds-why = The log has only the word of the shop or staff. Reported refunds: { $n }.
+limit-unreached = Who could not get through?
+limit-unreached-why = People who could not reach the server, or whose join it refused, have no queue ticket in the log.
+limit-clock = Are the times correct?
+limit-clock-why = They come from the organiser’s server.
+limit-tail = Is the log complete and original?
+limit-tail-why = Later records could have been cut off. Records that no checkpoint or receipt covers, and that could have been rewritten: { $n }.
+
+## Who benefited from staff actions
+
+benefits-question = Who benefited from staff actions?
+benefits-none = The log shows no staff booking, release of seats, move, booking under a temporary rule, removal, manual admission or exemption.
+benefits-answer = Staff actions could have favoured somebody in { $cases }.
+benefits-text = Staff are allowed to do all of this, and often have good reasons. The log shows what happened, not the intent. Visitors are identified by their queue number.
+benefit-staff-booking = Seats booked by staff
+benefit-staff-booking-note = Staff and the box office book without queueing, and the log does not say for whom. Visitors’ holds that an operator confirmed are included, as are bookings that were cancelled later.
+benefit-release = Seats blocked, then released
+benefit-release-note = Blocked seats, house seats and seats held by staff that went on sale, and who took them next. The fastest come first.
+benefit-move = Bookings moved to other seats
+benefit-move-note = Staff or the shop chose the new seats.
+benefit-temporary-rule = Bookings under a temporary rule
+benefit-temporary-rule-note = Staff changed a setting, and it changed again later. These visitors joined, entered, held or booked in between, whether or not the change helped them. The briefest rules come first. Changes to the capacity, admission rate or queue size do not count.
+benefit-reassignment = Seats taken back, then taken by others
+benefit-reassignment-note = An operator cancelled a booking or removed the visitor who held the seats. The buyer may have asked for it. The fastest come first.
+benefit-removal = Removals from the queue
+benefit-removal-note = Removing a waiting visitor moves everybody behind them forward. A removal from the lobby changes the draw.
+benefit-admission = Manual admissions
+benefit-admission-note = Staff admitted these visitors without waiting for automatic admission. The order of the queue still applies.
+benefit-exemption = Exemptions from the address limit
+benefit-exemption-note = An exempt network address can take any number of queue tickets.
+case-staff-booking = Staff booked { $count }: { $seats } ({ $showing }).
+case-confirmed = { $who } got { $count }, confirmed by an operator: { $seats } ({ $showing }).
+case-taken-and-booked = { $who } took { $count } after { $time } and booked: { $seats } ({ $showing }).
+case-taken = { $who } held { $count } after { $time }, without a booking: { $seats } ({ $showing }).
+case-not-taken = Nobody took { $count } after this release: { $seats } ({ $showing }).
+case-move = { $who } got { $seats } instead of { $former } ({ $showing }).
+case-temporary-rule = { $who } booked { $count }; { $setting } was { $value } for { $time }: { $seats } ({ $showing }).
+case-removal = Removed: { $who }.
+case-admission = Admitted: { $who }.
+case-exemption = Exempted source { $source }.
+
+## Timeline
+
+evening-question = What happened?
+evening-answer = { $came } joined, and { $called } got a turn.
+evening-chart = Visitors, admissions and staff actions over time
+evening-note = Dark areas are admitted visitors or sold seats. Grey areas are visitors who were waiting or inside, or held seats. A dashed line is the capacity. Blue marks are staff actions, numbered as in the list below.
+chart-visitors = Visitors
+chart-joined = { $came } joined, { $called } admitted
+chart-inside = Admitted or inside
+chart-most = peak { $n }
+chart-seats = Seats
+chart-sold = { $sold } of { $seats } sold
+chart-sampled = The chart shows one in { $n }.
+film-title = How one showing filled: { $showing }
+film-caption = Bookings that still stand, at their current seats.
+
+## Order and draw
+
+order-question = Was the order kept?
+order-held = Nobody was admitted out of turn.
+order-broken = No. The rules for the order were broken.
+order-chart = Queue number by time of admission
+order-text = Each dot is one admission. { $in_turn } of { $all } came as soon as the queue reached that number. A visitor who overtook others would appear above the line of dots.
+order-late = The others came later: { $away } because the visitor was marked away, and { $missed } because the visitor had missed an earlier turn. Thin lines show the delay.
+draw-question = Was the draw fair?
+draw-held = The order follows from the seed, the lobby and a public random value.
+draw-without-beacon = The order was computed correctly, but the organiser could have influenced it.
+draw-broken = No. The draw was not held as announced.
+draw-chart = Queue number by time of arrival
+draw-text = Each dot is one visitor, by time of arrival and queue number. Visitors who arrived after the lobby closed were numbered in order.
+draw-chance = The first { $part } in the lobby got number { $early } on average, and the last { $part } got { $late }. A random order usually gives { $mean } ± { $spread }.
+draw-commitment = The opening was scheduled, with the hash of a secret seed.
+draw-lobby = The lobby closed with { $tickets }. This is the hash of their list.
+draw-beacon = Round { $round } of { $source }, the beacon chosen at scheduling, was released. Only a copy of the lobby’s hash from before this time proves that the lobby was fixed first.
+draw-seed = The seed was revealed and the order was drawn.
+draw-verify = Anyone can repeat the draw from the values that the server publishes:
+
+## Removals
+
+removals-question = Was anybody removed from the queue?
+removals-none = No queue ticket was removed.
+removals-answer = Staff removed { $tickets }, { $early } of them before the lobby closed.
+removals-note = A removal before the lobby closes changes who is in the draw, and therefore the whole order. A later removal changes nobody’s number.
+removals-sources = This opening limited queue tickets per source (network address). Joins with neither a sign-in nor a recorded source: { $joins }. The limit does not apply to such joins, which occur when a network is exempt or the opening’s key is unavailable.
+removal-in-lobby = before the lobby closed
+removal-before-draw = after the lobby closed, before the draw
+removal-after-draw = after the draw
+removal-numbers = Numbers: { $list }
+removal-no-numbers = No numbers were assigned.
+source-blocked = Blocked source { $source }.
+source-exempt = Exempted source { $source } from the limit.
+source-limited = Restored the normal limit for source { $source }.
+
+## Seats
+
+halls-title = Seats and bookings
+halls-caption = Each bar covers adjacent seats of one booking. □ held or booked by staff, × blocked.
+halls-more = Showings not drawn: { $n }.
+hall-sold = { $seats } sold, { $bookings }
+hall-cancelled = Cancelled by the organiser
+hall-twice = A seat with two holders
+seats-question = Were seats allocated correctly?
+seats-held = No seat had two holders at once.
+seats-broken = No. The rules for seats were broken.
+wanted-title = Demand for each seat
+wanted-caption = The larger the dot, the more often the seat was held, or requested without success.
+wanted-most = { $seat } was requested { $times }
+holders-title = The seat in these halls that changed hands most often: { $seat }
+holders-caption = It was taken { $n } times. Grey is held, dark is booked, and the labels are queue numbers.
+gaps-title = Time from one holder of a seat to the next
+gaps-caption = In these halls, a freed seat was taken again { $times } (within 30 seconds: { $soon }).
+
+## Payments
+
+money-question = What happened to the payments?
+payments-held = Each payment was settled once.
+payments-broken = Not every payment was settled as promised.
+money-all = Reported
+money-kept = Visitors’ current bookings
+money-house = Booked by staff
+money-due = Refunds due
+money-refunded = Reported as refunded
+money-note = Amounts are those that the shop stated, or else the prices when the seats were held. The log cannot prove that money was transferred.
+refund-cancelled = { $seats }: cancelled by { $who }.
+refund-showing-cancelled = { $seats }: the organiser cancelled the showing.
+refund-plan-replaced = { $seats }: the hold had ended, and the organiser replaced the seating plan before the payment was confirmed.
+refund-removed = { $seats }: an operator removed the visitor, which ended the hold.
+refund-closed = { $seats }: the hold ended before its deadline, after the opening had closed.
+refund-released = { $seats }: the hold was released before the payment was confirmed.
+refund-visit-ended = { $seats }: the hold ended with the visit, before the payment was confirmed.
+refund-seats-taken = { $seats }: the confirmation arrived { $time } after the hold had expired, and a seat was no longer available.
+refund-too-late = { $seats }: the confirmation arrived { $time } after the hold had expired.
+refund-already-booked = { $seats }: already booked with another payment.
+refund-other-seats = { $seats }: the payment was for other seats than the hold had.
+refund-too-many = { $seats }: the booking would have exceeded the seat limit.
+refund-paid = Reported as refunded.
+
+## Staff actions
+
+hand-question = Who stepped in?
+hand-answer = { $n ->
+    [0] The log shows no staff action of the kinds listed here.
+    [one] Staff or the shop acted once.
+   *[other] Staff or the shop acted { $n } times.
+}
+hand-note = The list covers changes to the opening, its policy, the queue, seats and bookings. It leaves out payments, refunds, check-ins, new door codes and released holds.
+act-rescheduled = Edited the opening: “{ $title }”, from { $opens } to { $closes }.
+act-policy = Changed the policy: { $list }.
+act-plan = Added the seating plan { $name }.
+act-showing-added = Added the showing “{ $title }” at { $time }.
+act-showing-changed = Edited the showing “{ $title }” at { $time }.
+act-showing-cancelled = Marked the showing “{ $title }” at { $time } as cancelled.
+act-hall = Replaced the seating plan of “{ $title }” at { $time }.
+act-house-seats = Released house seats of “{ $title }” at { $time }.
+act-blocked = Blocked { $count }: { $seats }.
+act-unblocked = Unblocked { $count }: { $seats }.
+act-moved = Moved a booking from { $former } to { $seats }.
+act-cancelled = Cancelled { $count }: { $seats }.
+act-cancelled-and-blocked = Cancelled and blocked { $count }: { $seats }.
+act-held = Held { $count } without queueing: { $seats }.
+act-swapped = { $held } The hold was later changed to { $count }: { $seats }.
+act-message = Posted a message to all visitors.
+act-message-removed = Removed the message.
+act-paused = Paused admissions.
+act-resumed = Resumed admissions.
+act-drained = Stopped new joins.
+act-closed = Closed the opening.
+act-draw = Submitted the beacon’s value for the draw.
+act-admitted = Admitted { $visitors } manually.
+act-removed = Removed { $tickets }.
+act-kind = { $kind ->
+    [PolicyChanged] policy changed
+    [SeatsBlocked] seats blocked
+    [SeatsUnblocked] seats released
+    [HouseSeatsReleased] seats released
+    [SeatsHeld] staff hold
+    [BookingMoved] move
+    [BookingCancelled] cancellation
+    [MessageChanged] message
+    [OpeningPaused] paused
+    [OpeningResumed] resumed
+    [OpeningDrained] joins stopped
+    [OpeningClosed] closed
+    [DrawHeld] draw
+    [VisitorsAdmitted] manual admission
+    [TicketsRemoved] removal
+    [SourceRuled] source rule
+   *[other] schedule or hall changed
+}
+
+## Incidents
+
+wrong-question = What went wrong?
+wrong-nothing = The log shows no server change after opening, and no entry while sold out.
+wrong-in-vain = { $visitors } entered while all seats were sold.
+wrong-outages = The server was restarted or replaced { $times }.
+wrong-text = Each change happened between the two records below, so any interruption was no longer than the gap. Running deadlines were extended to at least { $grace } seconds after the change.
+
+## Reproducing the report
+
+proof-question = How can I verify this report?
+proof-answer = Generate it again from an extract of the log.
+proof-ask = Ask the organiser for an extract of this opening. It contains no private keys and no other openings, and is made with:
+proof-run = With the same version of usher, this command produces an identical report:
+proof-evidence = (It needs the same checkpoints, witness keys and receipts.)
+proof-log = Log
+proof-positions = Partition { $partition }, positions { $from } to { $to }. Records of this opening: { $records }.
+proof-first = First record
+proof-last = Last record
+proof-version = Generated by

@@ -1,1 +1,387 @@
 # The audit report.
+
+## Units and shared words
+
+language = ko
+report = 감사 보고서
+footer = { $opening }, 기록 { $records }개, 체인 { $chain }
+date = { $year }년 { $month } { $day }일 { $weekday }
+month = { $name ->
+    [January] 1월
+    [February] 2월
+    [March] 3월
+    [April] 4월
+    [May] 5월
+    [June] 6월
+    [July] 7월
+    [August] 8월
+    [September] 9월
+    [October] 10월
+    [November] 11월
+   *[December] 12월
+}
+weekday = { $name ->
+    [Monday] 월요일
+    [Tuesday] 화요일
+    [Wednesday] 수요일
+    [Thursday] 목요일
+    [Friday] 금요일
+    [Saturday] 토요일
+   *[Sunday] 일요일
+}
+unit-ms = { $n }밀리초
+unit-s = { $n }초
+unit-min = { $n }분
+unit-h = { $n }시간
+unit-days = { $n }일
+n-seats = { $n }석
+n-visitors = { $n }명
+n-tickets = 대기표 { $n }장
+n-bookings = 예매 { $n }건
+n-cases = { $n }건
+n-times = { $n }번
+n-checkpoints = 서명된 체크포인트 { $n }개
+n-receipts = 영수증 { $n }개
+amount = { $currency ->
+    [KRW] { $amount }원
+   *[other] { $amount } { $currency }
+}
+actor = { $kind ->
+    [operator] 운영자 { $name }
+    [merchant] 판매처 { $name }
+    [visitor] 방문자 본인
+    [timer] 자동 실행
+   *[other] { $kind } { $name }
+}
+staff = 직원
+source = 접속 출처
+queue-number = 대기 { $list }번
+and-more = { $list } 외 { $n }개
+not-listed = 나머지 { $n }건은 생략했습니다.
+omitted = 생략됨
+setting-off = 사용 안 함
+setting-changed = { $setting } { $from } → { $to }
+
+## Table columns
+
+column-after = 직후 기록
+column-amount = 금액
+column-before = 직전 기록
+column-count = 건수
+column-due = 환불 발생 시각
+column-event = 내용
+column-example = 사례
+column-finding = 결과
+column-gap = 간격
+column-kind = 유형
+column-number = 번호
+column-payments = 결제
+column-position = 위치
+column-promise = 약속한 내용
+column-reason = 사유
+column-removed = 제거된 대기표
+column-result = 결과
+column-shown = 로그에서 확인한 내용
+column-total = 합계
+column-value = 값
+column-what = 조치
+column-when = 시각
+column-who = 담당
+
+## Verdict
+
+as-of = { $time } 기준 (시간대: { $zone })
+verdict-held = 규칙 { $rules }개가 모두 지켜졌습니다.
+verdict-unprovable = { $n }개 항목은 확인할 수 없습니다.
+verdict-broken = 규칙 { $rules }개 중 { $broken }개가 지켜지지 않았습니다.
+lead-opened = { $date } { $time }에 대기열이 열렸습니다.
+lead-scheduled = { $date } { $time }에 오픈 예정이었으며, 마지막 기록 시점까지 입장이 시작되지 않았습니다.
+lead-joined = { $visitors }이 대기열에 참여했습니다.
+lead-no-showings = 등록된 회차가 없어 좌석은 판매하지 않았습니다.
+lead-sold = 일반 판매 { $seats } 중 { $sold }석이 예매되어 있습니다.
+lead-sold-out = 처음 매진된 시각은 { $time }입니다.
+lead-cancelled = 주최 측이 { $n }개 회차를 취소했습니다.
+lead-not-closed = 마지막 기록 시점에는 아직 종료되지 않았습니다.
+notice-draw = 주최 측이 추첨에 영향을 줄 수 있는 방식입니다.
+notice-no-beacon = 공개 난수(비콘)를 사용하지 않아, 추첨 키를 가진 사람은 앞 번호가 나올 때까지 대기표를 바꿔 보며 당첨자를 고를 수 있습니다. 그렇게 해도 로그에는 드러나지 않습니다.
+notice-late-lobby = 공개 난수(비콘)가 발표될 시각이 지난 뒤에 대기실이 마감되었습니다. 추첨 키를 가진 사람은 결과를 미리 알고 당첨자를 고를 수 있었습니다.
+notice-evidence = 근거 자료:
+evidence-none = 주최 측의 로그뿐입니다. 체크포인트나 영수증과 대조하지 않았으므로, 로그를 앞뒤가 맞게 다시 쓰거나 뒷부분을 잘라 냈더라도 알 수 없습니다.
+evidence = 로그를 { $checkpoints }, { $receipts }와 대조했습니다. 대조 범위는 전체 기록 { $records }개 중 처음 { $covered }개입니다. { $witnesses ->
+    [0] 검증한 증인 서명은 없습니다.
+   *[other] 공동 서명한 증인: { $names }.
+}
+notice-omitted = 직원이 입력한 사유와 안내문, 위반 사항의 세부 내용은 이름이 들어 있을 수 있어 이 보고서에서 생략했습니다.
+
+## Checks
+
+broken-question = 어떤 규칙이 지켜지지 않았나?
+broken-answer = 로그에서 위반 { $n }건이 발견되었습니다.
+checks-question = 무엇을 확인했나?
+checks-answer = 규칙 { $rules }개를 확인했으며, { $questions }개 항목은 로그로 알 수 없습니다.
+checks-note = 약속한 내용은 오픈 시점의 정책이며, 오픈 전이라면 최신 정책입니다. 이후의 변경은 각 항목 아래에 파란색으로 표시했습니다. 각 기록은 당시 적용된 정책을 기준으로 확인했습니다.
+finding-held = 준수
+finding-changed = 변경된 기준 준수
+finding-broken = 위반
+finding-unknown = 확인 불가
+promise-draw = 대기실의 순서는 추첨으로 정합니다.
+promise-numbers = 이후 도착한 사람은 도착 순서대로 뒤에 섭니다.
+promise-order = 앞 번호가 기다리는 동안 뒤 번호는 입장하지 않습니다.
+promise-capacity = 동시 입장 인원은 최대 { $visitors }입니다.
+promise-entry = 방문자는 입장 허가를 받아야 들어가서 좌석을 고를 수 있습니다.
+promise-seats = 한 좌석을 두 사람에게 배정하지 않습니다.
+promise-shares = 1인당 최대 { $seats }까지 예매할 수 있습니다.
+promise-payments = 결제 한 건은 한 번만 처리합니다.
+promise-deadlines = 입장, 이용, 좌석 선점 시간은 기한 전에 만료되지 않습니다.
+promise-joins = 대기열 참여는 본인 확인, 접속 출처, 재참여 규칙을 따릅니다.
+promise-removals = 대기표는 운영자만 사유를 남기고 제거할 수 있습니다.
+promise-returns = 반환된 좌석은 정책에 따라 판매를 보류합니다.
+promise-phases = 판매 단계는 공지한 시각에 공지한 대로 시작합니다.
+promise-events = 모든 기록은 그 시점에 가능한 일이며 내용에 모순이 없습니다.
+promise-unchanged = 기록은 끊김 없이 이어지며, 근거 자료가 있으면 그와 일치합니다.
+shown-nothing = 해당 사례가 없습니다.
+shown-no-draw = 추첨이 진행되지 않았습니다.
+shown-no-lobby = 대기실이 비어 있어 추첨 대상이 없었습니다.
+shown-draw = 대기표 { $n }장을 다시 추첨해도 순서가 같습니다.
+shown-numbers = 번호 { $n }개가 모두 도착 순서대로 배정되었습니다.
+shown-order = 입장 허가 { $n }건 중 순서를 어긴 것은 없습니다.
+shown-capacity = 가장 많을 때 { $n }명이었습니다.
+shown-entry = 입장 { $n }건이 모두 허가 후에 이루어졌습니다.
+shown-seats = 좌석 선점 { $n }건 중 겹친 것은 없습니다.
+shown-shares = 예매 { $n }건 중 적용된 한도를 넘은 것은 없습니다. 직원에게는 한도가 없습니다.
+shown-payments = 확정 요청 { $n }건 중 { $bookings }건은 예매되었고, { $refunds }건은 예매되지 못해 환불 대상이 되었습니다.
+shown-deadlines = 주최 측이 중단한 경우 외에는 기한 전에 만료된 사례가 없습니다.
+shown-joins = 참여 { $n }건을 확인했습니다.
+shown-removals = 제거된 대기표는 { $n }장입니다.
+shown-returns = 판매를 보류한 좌석은 { $n }석입니다.
+shown-phases = 예정된 단계 전환 { $n }건을 확인했습니다.
+shown-events = 기록 { $n }개를 확인했습니다.
+shown-unchanged = 기록 { $n }개가 해시로 연결되어 있습니다.
+
+## What a log cannot prove
+
+limit-away = 건너뛴 방문자는 정말 자리에 없었나?
+limit-away-why = 접속 여부는 서버만 알 수 있습니다. 자리 비움 또는 미입장으로 기록된 사례는 { $n }건입니다.
+limit-left = 방문자가 정말 스스로 나갔나?
+limit-left-why = 방문자의 요청에는 서명이 없습니다. 스스로 나간 것으로 기록된 사례는 { $n }건입니다.
+limit-anonymous = 한 사람이 대기표를 여러 장 받았나?
+limit-anonymous-why = 전체 또는 일부 기간에 정책이 본인 확인을 요구하지 않았습니다.
+limit-claims = 본인 확인을 거친 방문자는 실제 대상자였나?
+limit-claims-why = 로그에는 가명만 남으며, 본인 확인 정보와 소속 그룹은 남지 않습니다.
+limit-sources = 접속 출처는 실제와 같았나?
+limit-sources-why = 로그에는 주소의 가명만 남습니다. 출처와 본인 확인이 모두 없는 참여는 { $n }건입니다.
+limit-actors = 직원 조치를 실제로 한 사람은 누구인가?
+limit-actors-why = 로그에는 키 이름만 남고 사용한 사람은 남지 않습니다. 직원 조치는 { $n }건입니다.
+limit-payments = 결제가 실제로 이루어졌나?
+limit-payments-why = 판매처나 직원이 알린 내용만 기록됩니다. 보고된 결제는 { $n }건입니다.
+limit-refunds = 환불금이 실제로 지급되었나?
+limit-refunds-why = 판매처나 직원이 알린 내용만 기록됩니다. 완료로 보고된 환불은 { $n }건입니다.
+limit-unreached = 접속하지 못한 사람은 누구인가?
+limit-unreached-why = 서버에 접속하지 못했거나 참여가 거절된 사람은 로그에 대기표가 남지 않습니다.
+limit-clock = 기록된 시각은 정확한가?
+limit-clock-why = 모든 시각은 주최 측 서버의 시계를 따릅니다.
+limit-tail = 로그는 빠짐없는 원본인가?
+limit-tail-why = 이후의 기록이 잘렸을 수 있습니다. 체크포인트나 영수증으로 대조하지 못해 변조 여부를 알 수 없는 기록은 { $n }개입니다.
+
+## Who benefited from staff actions
+
+benefits-question = 직원 조치로 누가 이득을 보았나?
+benefits-none = 직원 예매, 좌석 판매 재개, 좌석 이동, 임시 규칙에 따른 예매, 대기표 제거, 수동 입장, 제한 면제가 로그에 없습니다.
+benefits-answer = 누군가에게 유리했을 수 있는 조치는 { $cases }입니다.
+benefits-text = 모두 직원에게 허용된 조치이며 정당한 사유가 있는 경우도 많습니다. 로그는 일어난 일만 보여 줄 뿐 의도는 보여 주지 않습니다. 방문자는 대기 번호로 표시했습니다.
+benefit-staff-booking = 직원이 예매한 좌석
+benefit-staff-booking-note = 직원과 매표소는 대기 없이 예매하며, 누구를 위한 예매인지는 기록되지 않습니다. 운영자가 확정한 방문자의 선점과 나중에 취소된 예매도 포함합니다.
+benefit-release = 막아 두었다가 푼 좌석
+benefit-release-note = 판매 중지 좌석, 초대석, 직원이 선점한 좌석이 풀린 뒤 누가 가져갔는지 보여 줍니다. 빨리 가져간 순서입니다.
+benefit-move = 좌석을 옮겨 준 예매
+benefit-move-note = 새 좌석은 직원이나 판매처가 지정했습니다.
+benefit-temporary-rule = 임시 규칙이 적용된 예매
+benefit-temporary-rule-note = 직원이 바꾼 설정이 나중에 다시 바뀌었고, 그사이에 참여, 입장, 선점 또는 예매한 경우입니다. 실제로 유리했는지와는 관계없이 적용 시간이 짧은 순서로 표시했습니다. 정원, 입장 속도, 대기열 크기의 변경은 제외합니다.
+benefit-reassignment = 회수 후 다시 배정된 좌석
+benefit-reassignment-note = 운영자가 예매를 취소하거나 선점 중인 방문자를 제거해 풀린 좌석입니다. 구매자가 요청한 취소일 수도 있습니다. 빨리 가져간 순서입니다.
+benefit-removal = 대기열에서 제거
+benefit-removal-note = 대기 중인 방문자를 제거하면 뒷사람의 차례가 앞당겨집니다. 대기실에서 제거하면 추첨 결과가 달라집니다.
+benefit-admission = 수동 입장
+benefit-admission-note = 자동 입장을 기다리지 않고 직원이 입장시킨 경우입니다. 이때에도 대기 순서는 적용됩니다.
+benefit-exemption = 접속 출처 제한 면제
+benefit-exemption-note = 면제된 접속 출처는 대기표를 제한 없이 받을 수 있습니다.
+case-staff-booking = 직원이 { $count }을 예매했습니다: { $seats } ({ $showing }).
+case-confirmed = { $who }의 { $count }을 운영자가 확정했습니다: { $seats } ({ $showing }).
+case-taken-and-booked = { $who }이 { $time } 만에 { $count }을 가져가 예매했습니다: { $seats } ({ $showing }).
+case-taken = { $who }이 { $time } 만에 { $count }을 선점했으나 예매되지는 않았습니다: { $seats } ({ $showing }).
+case-not-taken = 이때 풀린 { $count }은 아무도 가져가지 않았습니다: { $seats } ({ $showing }).
+case-move = { $who }의 좌석을 옮겼습니다: { $former } → { $seats } ({ $showing }).
+case-temporary-rule = { $who }이 { $count }을 예매했습니다({ $time } 동안 { $setting } = { $value }): { $seats } ({ $showing }).
+case-removal = 제거 대상: { $who }.
+case-admission = 입장 대상: { $who }.
+case-exemption = 면제된 접속 출처: { $source }.
+
+## Timeline
+
+evening-question = 어떻게 진행되었나?
+evening-answer = { $came }이 참여했고, { $called }명에게 차례가 돌아갔습니다.
+evening-chart = 시간에 따른 방문자, 입장, 직원 조치
+evening-note = 짙은 영역은 입장 허가를 받은 방문자나 판매된 좌석, 회색 영역은 대기 중이거나 이용 중인 방문자 또는 선점된 좌석입니다. 점선은 정원입니다. 파란색 표시는 직원 조치이며 번호는 아래 목록과 같습니다.
+chart-visitors = 방문자
+chart-joined = 참여 { $came }명, 입장 허가 { $called }명
+chart-inside = 동시 입장 인원
+chart-most = 최대 { $n }명
+chart-seats = 좌석
+chart-sold = { $seats }석 중 { $sold }석 판매
+chart-sampled = 그래프에는 { $n }건 중 1건만 표시했습니다.
+film-title = 좌석이 채워진 과정: { $showing }
+film-caption = 취소되지 않은 예매를 현재 좌석 기준으로 표시했습니다.
+
+## Order and draw
+
+order-question = 순서가 지켜졌나?
+order-held = 순서를 앞질러 입장한 사람은 없습니다.
+order-broken = 아니요. 입장 순서 규칙이 지켜지지 않았습니다.
+order-chart = 입장 허가 시각과 대기 번호
+order-text = 점 하나가 입장 허가 한 건입니다. { $all }건 중 { $in_turn }건은 차례가 되자마자 이루어졌습니다. 순서를 앞지른 사람이 있다면 점들이 이루는 선보다 위에 나타납니다.
+order-late = 나머지 중 { $away }건은 자리 비움으로 기록되어, { $missed }건은 앞선 차례를 놓쳐서 늦어졌습니다. 가는 선은 늦어진 시간입니다.
+draw-question = 추첨은 공정했나?
+draw-held = 순서는 시드, 대기실 명단, 공개 난수로 계산한 결과와 같습니다.
+draw-without-beacon = 순서는 올바르게 계산되었지만, 주최 측이 영향을 줄 수 있었습니다.
+draw-broken = 아니요. 공지한 대로 추첨하지 않았습니다.
+draw-chart = 도착 시각과 대기 번호
+draw-text = 점 하나가 방문자 한 명이며, 가로축은 도착 시각, 세로축은 대기 번호입니다. 대기실 마감 후에 온 사람은 도착 순서대로 번호를 받았습니다.
+draw-chance = 대기실에 먼저 온 { $part }명은 평균 { $early }번, 마지막에 온 { $part }명은 평균 { $late }번을 받았습니다. 무작위라면 대개 { $mean } ± { $spread }번입니다.
+draw-commitment = 오픈을 등록하면서 비밀 시드의 해시를 확정했습니다.
+draw-lobby = { $tickets }으로 대기실을 마감하고 명단의 해시를 확정했습니다.
+draw-beacon = 오픈 등록 시 지정한 공개 난수({ $source } { $round }회차)가 발표되었습니다. 명단이 먼저 확정되었음을 증명하려면 이 시각 전에 받아 둔 명단 해시가 필요합니다.
+draw-seed = 시드를 공개하고 순서를 추첨했습니다.
+draw-verify = 서버가 공개한 값으로 누구나 추첨을 재현할 수 있습니다.
+
+## Removals
+
+removals-question = 대기열에서 제거된 사람이 있나?
+removals-none = 제거된 대기표는 없습니다.
+removals-answer = { $tickets }을 제거했으며, 그중 { $early }장은 대기실 마감 전이었습니다.
+removals-note = 대기실 마감 전에 제거하면 추첨 대상이 바뀌어 전체 순서가 달라집니다. 마감 후의 제거는 다른 사람의 번호를 바꾸지 않습니다.
+removals-sources = 접속 출처(네트워크 주소)별로 대기표 수를 제한했습니다. 본인 확인도 출처 기록도 없는 참여는 { $joins }건입니다. 면제된 네트워크에서 접속했거나 이 오픈의 키를 사용할 수 없을 때 생기며, 제한이 적용되지 않습니다.
+removal-in-lobby = 대기실 마감 전
+removal-before-draw = 대기실 마감 후, 추첨 전
+removal-after-draw = 추첨 후
+removal-numbers = 대기 번호: { $list }
+removal-no-numbers = 배정된 번호가 없습니다.
+source-blocked = 접속 출처를 차단했습니다: { $source }.
+source-exempt = 접속 출처의 제한을 면제했습니다: { $source }.
+source-limited = 접속 출처에 기본 제한을 다시 적용했습니다: { $source }.
+
+## Seats
+
+halls-title = 좌석과 예매 현황
+halls-caption = 막대 하나는 예매 한 건의 연속된 좌석입니다. □ 직원 선점·예매, × 판매 중지.
+halls-more = { $n }개 회차는 그림에서 생략했습니다.
+hall-sold = { $seats } 판매, { $bookings }
+hall-cancelled = 주최 측이 취소한 회차
+hall-twice = 중복 배정된 좌석
+seats-question = 좌석은 올바르게 배정되었나?
+seats-held = 두 사람에게 동시에 배정된 좌석은 없습니다.
+seats-broken = 아니요. 좌석 배정 규칙이 지켜지지 않았습니다.
+wanted-title = 좌석별 수요
+wanted-caption = 점이 클수록 선점되거나 선점에 실패한 횟수가 많은 좌석입니다.
+wanted-most = { $seat } 좌석 요청 { $times }
+holders-title = 위 회차에서 주인이 가장 많이 바뀐 좌석: { $seat }
+holders-caption = { $n }번 배정되었습니다. 회색은 선점, 짙은 색은 예매 상태이며 숫자는 대기 번호입니다.
+gaps-title = 좌석이 풀린 뒤 다시 선점되기까지 걸린 시간
+gaps-caption = 위 회차에서 풀린 좌석이 다시 선점된 것은 { $times }이며, 그중 { $soon }번은 30초 이내였습니다.
+
+## Payments
+
+money-question = 결제는 어떻게 처리되었나?
+payments-held = 모든 결제가 한 번씩 처리되었습니다.
+payments-broken = 약속대로 처리되지 않은 결제가 있습니다.
+money-all = 보고된 결제
+money-kept = 유지 중인 방문자 예매
+money-house = 직원 예매
+money-due = 환불 예정
+money-refunded = 환불 완료로 보고됨
+money-note = 금액은 판매처가 알린 결제 금액이며, 없으면 좌석 선점 당시의 가격입니다. 실제 송금 여부는 로그로 증명할 수 없습니다.
+refund-cancelled = { $seats }: 예매가 취소되었습니다(처리: { $who }).
+refund-showing-cancelled = { $seats }: 주최 측이 회차를 취소했습니다.
+refund-plan-replaced = { $seats }: 선점이 끝난 뒤, 결제가 확정되기 전에 주최 측이 좌석 배치도를 교체했습니다.
+refund-removed = { $seats }: 운영자가 방문자를 제거하여 선점이 해제되었습니다.
+refund-closed = { $seats }: 판매 종료 후 선점이 기한 전에 끝났습니다.
+refund-released = { $seats }: 결제가 확정되기 전에 선점이 해제되었습니다.
+refund-visit-ended = { $seats }: 결제가 확정되기 전에 이용이 종료되어 선점이 해제되었습니다.
+refund-seats-taken = { $seats }: 선점 만료 { $time } 후에 결제 확정이 도착했고, 이미 배정할 수 없는 좌석이 있었습니다.
+refund-too-late = { $seats }: 선점 만료 { $time } 후에 결제 확정이 도착했습니다.
+refund-already-booked = { $seats }: 이미 다른 결제로 예매된 선점입니다.
+refund-other-seats = { $seats }: 선점한 좌석과 결제한 좌석이 달랐습니다.
+refund-too-many = { $seats }: 예매하면 1인당 좌석 한도를 넘는 경우였습니다.
+refund-paid = 환불 완료로 보고되었습니다.
+
+## Staff actions
+
+hand-question = 누가 개입했나?
+hand-answer = { $n ->
+    [0] 여기에 표시할 직원 조치는 로그에 없습니다.
+   *[other] 직원이나 판매처의 조치는 { $n }건입니다.
+}
+hand-note = 오픈 정보, 정책, 대기열, 좌석, 예매에 대한 변경을 표시합니다. 결제, 환불, 검표, 입장 코드 재발급, 선점 해제는 제외합니다.
+act-rescheduled = 오픈 정보를 수정했습니다: “{ $title }”, { $opens }~{ $closes }.
+act-policy = 정책을 변경했습니다: { $list }.
+act-plan = 좌석 배치도를 추가했습니다: { $name }.
+act-showing-added = “{ $title }” 회차({ $time })를 추가했습니다.
+act-showing-changed = “{ $title }” 회차({ $time })를 수정했습니다.
+act-showing-cancelled = “{ $title }” 회차({ $time })를 취소 처리했습니다.
+act-hall = “{ $title }” 회차({ $time })의 좌석 배치도를 교체했습니다.
+act-house-seats = “{ $title }” 회차({ $time })의 초대석을 일반 판매로 전환했습니다.
+act-blocked = { $count }의 판매를 중지했습니다: { $seats }.
+act-unblocked = { $count }의 판매 중지를 해제했습니다: { $seats }.
+act-moved = 예매 좌석을 옮겼습니다: { $former } → { $seats }.
+act-cancelled = { $count }의 예매를 취소했습니다: { $seats }.
+act-cancelled-and-blocked = { $count }의 예매를 취소하고 판매를 중지했습니다: { $seats }.
+act-held = 대기 없이 { $count }을 선점했습니다: { $seats }.
+act-swapped = { $held } 이후 { $count }으로 변경되었습니다: { $seats }.
+act-message = 모든 방문자에게 안내문을 게시했습니다.
+act-message-removed = 안내문을 내렸습니다.
+act-paused = 입장을 일시 중지했습니다.
+act-resumed = 입장을 재개했습니다.
+act-drained = 대기열 참여를 마감했습니다.
+act-closed = 판매를 종료했습니다.
+act-draw = 추첨에 쓸 공개 난수를 제출했습니다.
+act-admitted = { $visitors }을 수동으로 입장시켰습니다.
+act-removed = { $tickets }을 제거했습니다.
+act-kind = { $kind ->
+    [PolicyChanged] 정책 변경
+    [SeatsBlocked] 판매 중지
+    [SeatsUnblocked] 판매 재개
+    [HouseSeatsReleased] 판매 재개
+    [SeatsHeld] 직원 선점
+    [BookingMoved] 좌석 이동
+    [BookingCancelled] 예매 취소
+    [MessageChanged] 안내문
+    [OpeningPaused] 입장 중지
+    [OpeningResumed] 입장 재개
+    [OpeningDrained] 참여 마감
+    [OpeningClosed] 종료
+    [DrawHeld] 추첨
+    [VisitorsAdmitted] 수동 입장
+    [TicketsRemoved] 대기표 제거
+    [SourceRuled] 접속 출처 규칙
+   *[other] 일정·배치도 변경
+}
+
+## Incidents
+
+wrong-question = 어떤 문제가 있었나?
+wrong-nothing = 오픈 후 서버 교체나 매진 상태에서의 입장은 로그에 없습니다.
+wrong-in-vain = { $visitors }이 매진 상태에서 입장했습니다.
+wrong-outages = 서버가 { $times } 재시작되거나 교체되었습니다.
+wrong-text = 교체는 아래 두 기록 사이에 일어났으므로, 중단이 있었더라도 그 간격을 넘지 않습니다. 진행 중이던 기한은 교체 후 최소 { $grace }초까지 연장되었습니다.
+
+## Reproducing the report
+
+proof-question = 이 보고서는 어떻게 검증하나?
+proof-answer = 로그 추출본으로 같은 보고서를 다시 만들 수 있습니다.
+proof-ask = 주최 측에 이 오픈의 추출본을 요청하세요. 추출본에는 비밀 키나 다른 오픈의 기록이 없으며, 다음 명령으로 만듭니다.
+proof-run = 같은 버전의 usher로 다음 명령을 실행하면 똑같은 보고서가 나옵니다.
+proof-evidence = 같은 체크포인트, 증인 키, 영수증이 필요합니다.
+proof-log = 로그
+proof-positions = 파티션 { $partition }, 위치 { $from }~{ $to }. 이 오픈의 기록 { $records }개.
+proof-first = 첫 기록
+proof-last = 마지막 기록
+proof-version = 생성 도구

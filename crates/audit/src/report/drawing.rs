@@ -1,6 +1,8 @@
 //! Halls as the plan draws them: a seat is 25 units from the next one, which is
 //! the size of the letters.
 
+use maud::{Markup, html};
+
 use super::plot::number;
 use crate::halls::Hall;
 
@@ -61,19 +63,22 @@ impl Drawing {
     }
 
     /// The hall with these shapes in it.
-    pub(super) fn svg(&self, label: &str, shapes: &str) -> String {
-        let (width, height) = (number(self.width), number(self.height));
-        let size =
-            format!("width=\"{}em\" height=\"{}em\"", number(self.width / SEAT), number(self.height / SEAT));
-        format!(
-            "<svg {size} viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{label}\">{shapes}</svg>"
-        )
+    pub(super) fn svg(&self, label: &str, shapes: Markup) -> Markup {
+        html! {
+            svg width={ (number(self.width / SEAT)) "em" } height={ (number(self.height / SEAT)) "em" }
+                viewBox={ "0 0 " (number(self.width)) " " (number(self.height)) } role="img" aria-label=(label) {
+                (shapes)
+            }
+        }
     }
 
-    /// The same without a size of its own.
-    pub(super) fn small(&self, label: &str, shapes: &str) -> String {
-        let (width, height) = (number(self.width), number(self.height));
-        format!("<svg viewBox=\"0 0 {width} {height}\" role=\"img\" aria-label=\"{label}\">{shapes}</svg>")
+    /// A circle around a seat.
+    pub(super) fn circle(&self, class: &str, seat: u32, radius: u32) -> Markup {
+        html! {
+            @if let Some((x, y)) = self.places.get(seat as usize) {
+                circle class=(class) cx=(number(*x)) cy=(number(*y)) r=(radius) {}
+            }
+        }
     }
 
     /// A bar over seats beside each other, and another one where there is a gap.

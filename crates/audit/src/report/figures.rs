@@ -1,15 +1,18 @@
-//! The figures of a report, as programs read them and as the page tells them.
+//! The report's figures: the JSON output, which the page also uses.
 
 use serde::Serialize;
 use usher_events::ids::ActedBy;
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::Report;
+use super::benefits::{Benefit, benefits};
+use super::limits::{Unprovable, unprovable};
 use super::removals::{Removal, SourceRuling, removals, source_rules};
+use crate::evidence::Evidence;
 use crate::history::{How, Stock, Sums, add, sums};
-use crate::referee::{Rule, Totals};
+use crate::referee::{Rule, Totals, Violation};
 
-/// So many examples are told of each rule that broke.
+/// The most examples listed for a broken rule.
 const EXAMPLES: usize = 10;
 
 /// What was found about a rule.
@@ -43,7 +46,7 @@ pub struct Outage {
     pub to: Timestamp,
 }
 
-/// All of them.
+/// The figures of one opening.
 #[derive(Debug, Clone, Serialize)]
 pub struct Figures {
     pub opening: String,
@@ -84,10 +87,18 @@ pub struct Figures {
     pub source_rules: Vec<SourceRuling>,
     /// Joins under a limit per source that had neither a claim nor a source, and so escaped the limit.
     pub joins_without_source: u64,
+    /// Each kind of staff action that occurred and can favour somebody.
+    pub benefits: Vec<Benefit>,
+    /// Whether the draw depends on a public random value. If not, the holder of the draw key can choose a winner.
+    pub beacon: bool,
+    pub evidence: Evidence,
+    pub unprovable: Vec<Unprovable>,
+    /// Whether free text typed by staff was left out.
+    pub reasons_omitted: bool,
 }
 
 impl Figures {
-    pub(super) fn of(report: &Report<'_>) -> Self {
+    pub(super) fn of(report: &Report<'_>, reasons_omitted: bool) -> Self {
         let (history, judge) = (report.history, report.judge);
         let finding = |rule: Rule| Finding {
             rule,
@@ -95,7 +106,12 @@ impl Figures {
             examples: {
                 let of =
                     judge.referee.violations().iter().filter(|violation| violation.broken.rule() == rule);
-                of.take(EXAMPLES).map(ToString::to_string).collect()
+                // A violation can quote any field of its record, including free text.
+                let example = |violation: &Violation| match reasons_omitted {
+                    true => format!("offset {}, opening {}", violation.offset, violation.opening),
+                    false => violation.to_string(),
+                };
+                of.take(EXAMPLES).map(example).collect()
             },
         };
         let (sold_out_at, stock) = (history.sold_out_at(), history.stock(None));
@@ -118,7 +134,7 @@ impl Figures {
         let stock = stock.last().copied().unwrap_or_default();
         let [payments, kept, house, back, refunded] = payments(report);
         let (last, chain) = history.last;
-        Self {
+        let mut figures = Self {
             opening: history.opening.as_ref().map(ToString::to_string).unwrap_or_default(),
             title: history.title().to_owned(),
             as_of: format!("{}.{}", history.partition, last.offset + 1),
@@ -145,7 +161,22 @@ impl Figures {
             removals: removals(history),
             source_rules: source_rules(history),
             joins_without_source: history.joins_without_source,
+            benefits: benefits(history),
+            beacon: history.announced().is_some_and(|announced| announced.beacon.is_some()),
+            evidence: judge.evidence.clone(),
+            unprovable: Vec::new(),
+            reasons_omitted,
+        };
+        figures.unprovable = unprovable(history, &figures);
+        if reasons_omitted {
+            figures.removals.iter_mut().for_each(|removal| removal.reason.clear());
+            figures
+                .benefits
+                .iter_mut()
+                .flat_map(|benefit| &mut benefit.cases)
+                .for_each(|case| case.reason = None);
         }
+        figures
     }
 }
 

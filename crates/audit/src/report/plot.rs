@@ -1,6 +1,7 @@
 //! Charts: shapes stand in an inner drawing, in hundredths of a second and counts, and are
 //! stretched. Letters stand outside of it, in per cents, and are not.
 
+use maud::{Markup, html};
 use usher_events::time::Timestamp;
 
 use crate::words::Clock;
@@ -25,8 +26,6 @@ const STEPS: [i64; 17] =
 const DAY_S: i64 = 86_400;
 /// Ten seconds.
 const SHORTEST: f64 = 1_000.0;
-/// As many labels as there is room for.
-const LABELS: i64 = 12;
 
 impl Axis {
     pub(super) fn new(opened: Timestamp, from: Timestamp, to: Timestamp) -> Self {
@@ -62,55 +61,50 @@ impl Axis {
         (self.from..=self.to).contains(&self.at(time))
     }
 
-    /// Where a time is on the page.
-    pub(super) fn percent(&self, time: Timestamp) -> String {
-        format!("{:.2}%", (self.at(time) - self.from) * 100.0 / self.width())
+    /// The position of a time, from 0 at the left edge to 1 at the right edge.
+    pub(super) fn share(&self, time: Timestamp) -> f64 {
+        (self.at(time) - self.from) / self.width()
     }
 
-    /// An inner drawing from `top` to `bottom` of the chart, in which `high` is
-    /// the greatest count.
-    pub(super) fn inner(&self, top: u32, height: u32, high: f64, shapes: &str) -> String {
-        let (from, width, high) = (number(self.from), number(self.width()), number(high.max(1.0)));
-        format!(
-            "<svg y=\"{top}\" width=\"100%\" height=\"{height}\" viewBox=\"{from} 0 {width} {high}\" \
-             preserveAspectRatio=\"none\">{shapes}</svg>\n"
-        )
+    /// An inner drawing that starts at `top`, in which `high` is the greatest count.
+    pub(super) fn inner(&self, top: u32, height: u32, high: f64, shapes: Markup) -> Markup {
+        stretched(top, height, [self.from, self.width(), high.max(1.0)], shapes)
     }
 
-    /// The line below a chart, with times as people read them.
-    pub(super) fn times(&self, y: u32, clock: &Clock) -> String {
-        #[allow(clippy::cast_possible_truncation, reason = "years in seconds")]
-        let width = self.width() as i64 / 100;
-        let step = STEPS.into_iter().find(|step| width / step <= LABELS).unwrap_or(STEPS[16]);
+    /// The time axis below a chart.
+    pub(super) fn times(&self, y: u32, clock: &Clock) -> Markup {
+        let width = milliseconds(self.width()) / 1_000;
+        // Longer labels need more room: `20:27:26`, `20:27` and `2026-12-15`.
+        let most = |step: i64| match step {
+            ..60 => 7,
+            60..DAY_S => 9,
+            _ => 4,
+        };
+        let step = STEPS.into_iter().find(|step| width / step <= most(*step));
+        let step = step.unwrap_or((width / DAY_S / 4 + 1) * DAY_S);
         let begin = self.opened.0 + milliseconds(self.from);
         let zone = clock.offset_s(self.opened) * 1_000;
         let first = (begin + zone).div_euclid(step * 1_000) * step * 1_000 - zone;
-        let mut out = format!("<line class=\"base\" x1=\"0\" x2=\"100%\" y1=\"{y}\" y2=\"{y}\"/>\n");
-        let ticks =
-            (0..=LABELS + 1).map(|nth| Timestamp(first + nth * step * 1_000)).filter(|at| self.has(*at));
-        for (nth, at) in ticks.enumerate() {
-            let label = match step {
+        let ticks = (0..=most(step) + 1).map(|nth| Timestamp(first + nth * step * 1_000));
+        let tick = |nth: usize, at: Timestamp| {
+            let text = match step {
                 ..60 => clock.time(at),
                 60..DAY_S => clock.minute(at),
                 _ => clock.day(at),
             };
-            let place = (self.at(at) - self.from) / self.width();
-            // Here it would cover the one before.
-            if (0.95..0.995).contains(&place) {
-                continue;
-            }
-            let anchor = if place < 0.02 {
-                "start"
-            } else if place > 0.98 {
-                "end"
-            } else {
-                "middle"
+            let anchor = match self.share(at) {
+                ..0.05 => "start",
+                0.95.. => "end",
+                _ => "middle",
             };
-            let class = if nth % 3 == 0 { "soft" } else { "soft wide" };
-            let x = self.percent(at);
-            out += &self::label(&x, y + 20, class, anchor, &label);
+            // Phones show every third label.
+            let class = if nth.is_multiple_of(3) { "soft" } else { "soft wide" };
+            label(self.share(at), y + 20, class, anchor, &text)
+        };
+        html! {
+            line.base x1="0" x2="100%" y1=(y) y2=(y) {}
+            @for (nth, at) in ticks.filter(|at| self.has(*at)).enumerate() { (tick(nth, at)) }
         }
-        out
     }
 }
 
@@ -124,14 +118,26 @@ fn milliseconds(hundredths: f64) -> i64 {
     hundredths as i64 * 10
 }
 
-/// A chart of its own.
-pub(super) fn plot(height: u32, label: &str, inside: &str) -> String {
-    format!("<svg class=\"plot\" height=\"{height}\" role=\"img\" aria-label=\"{label}\">\n{inside}</svg>\n")
+pub(super) fn percent(share: f64) -> String {
+    format!("{:.2}%", share * 100.0)
 }
 
-/// Text in a chart.
-pub(super) fn label(x: &str, y: u32, class: &str, anchor: &str, says: &str) -> String {
-    format!("<text x=\"{x}\" y=\"{y}\" class=\"{class}\" text-anchor=\"{anchor}\">{says}</text>\n")
+/// Shapes in their own units, stretched to the chart's width.
+pub(super) fn stretched(top: u32, height: u32, [left, width, high]: [f64; 3], shapes: Markup) -> Markup {
+    html! {
+        svg y=(top) width="100%" height=(height) preserveAspectRatio="none"
+            viewBox={ (number(left)) " 0 " (number(width)) " " (number(high)) } { (shapes) }
+    }
+}
+
+/// A chart, with its description for screen readers.
+pub(super) fn plot(height: u32, label: &str, inside: Markup) -> Markup {
+    html! { svg.plot height=(height) role="img" aria-label=(label) { (inside) } }
+}
+
+/// Text in a chart, at a share of its width.
+pub(super) fn label(share: f64, y: u32, class: &str, anchor: &str, says: &str) -> Markup {
+    html! { text x=(percent(share)) y=(y) class=(class) text-anchor=(anchor) { (says) } }
 }
 
 /// A line through points.
@@ -161,8 +167,8 @@ pub(super) fn dots(points: impl IntoIterator<Item = (f64, f64)>) -> String {
 }
 
 /// A shape of a class; none if there is nothing to draw.
-pub(super) fn shape(class: &str, path: &str) -> String {
-    if path.is_empty() { String::new() } else { format!("<path class=\"{class}\" d=\"{path}\"/>") }
+pub(super) fn shape(class: &str, path: &str) -> Markup {
+    html! { @if !path.is_empty() { path class=(class) d=(path) {} } }
 }
 
 /// The counts that a chart has lines for.

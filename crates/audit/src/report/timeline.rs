@@ -1,14 +1,22 @@
-//! What happened: who came, who was inside, which seats were sold; and how a hall filled.
+//! The course of the sale: arrivals, admissions, seats sold and staff actions over time.
 
+use std::collections::BTreeSet;
+
+use maud::{Markup, html};
 use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
 use super::drawing::Drawing;
-use super::plot::{Axis, area, label, line, plot, shape};
-use super::{Page, text};
-use crate::history::{How, Moment, Stock};
-use crate::words::count;
+use super::plot::{Axis, area, label, line, percent, plot, shape};
+use super::staff_actions::by_staff;
+use super::{Page, figure};
+use crate::history::{Act, Booking, How, Moment, Stock};
 
+/// Staff actions share one badge for each of this many equal parts of the axis. A badge fits its part even on a
+/// phone, and the words are in a legend, so labels cannot overlap.
+const SLOTS: u32 = 8;
+/// The most vertical lines for staff actions.
+const LINES: f64 = 200.0;
 /// As many points as a line has at most.
 const POINTS: usize = 240;
 /// So many pictures of one hall.
@@ -76,90 +84,114 @@ impl Page<'_> {
         series
     }
 
-    pub(super) fn timeline(&self) -> String {
+    pub(super) fn timeline(&self) -> Markup {
+        if self.history.visitors.is_empty() {
+            return html! {};
+        }
         let axis = self.axis();
         let mut people: Vec<(Timestamp, People)> =
             self.people().into_iter().filter(|(at, _)| axis.has(*at)).collect();
         people.extend(people.last().map(|(_, last)| (axis.end(), *last)));
         let all = f64::from(people.last().map_or(0, |(_, now)| now.came));
-        let line_of = |of: &dyn Fn(&People) -> u32, high: f64| -> Vec<(f64, f64)> {
-            some(&people).iter().map(|(at, now)| (axis.at(*at), high - f64::from(of(now)))).collect()
+        let line_of = |of: &dyn Fn(&People) -> u32| -> Vec<(f64, f64)> {
+            some(&people).iter().map(|(at, now)| (axis.at(*at), all - f64::from(of(now)))).collect()
         };
-        let came = line_of(&|now| now.came, all);
-        let shapes = [
-            shape("went", &area(&came, all)),
-            shape("wait", &area(&line_of(&|now| now.came.saturating_sub(now.went), all), all)),
-            shape("in", &area(&line_of(&|now| now.called, all), all)),
-            shape("line", &line(came)),
-        ];
-        let mut chart = axis.inner(62, 190, all, &shapes.concat());
-        chart += &self.choosing(&axis, &people);
-        chart += &self.sold(&axis);
-        chart += &self.acts_on(&axis);
-        let (came, called) = (count(self.figures.came as u64), count(self.figures.called as u64));
-        for (x, y, class, anchor, says) in [
-            ("0", 56, "strong", "start", say!(self, "People", "사람")),
-            ("100%", 58, "strong halo", "end", say!(self, "{came} came", "{came}명이 옴")),
-            ("100%", 243, "inverse left", "end", say!(self, "{called} let in", "{called}명 입장")),
-        ] {
-            chart += &label(x, y, class, anchor, &says);
-        }
-        chart += &axis.times(498, self.clock);
-        let about =
-            say!(self, "Arrivals, the line, the seat window and the seats", "도착, 대기열, 좌석 선택, 좌석");
-        let zone = self.clock.offset(self.opened);
-        let note = say!(
-            self,
-            "The dark area is who was let in, the grey one above who waited. Blue is what staff did by hand; \
-             <a href=\"#hand\">each act</a> is below. All times are {zone}.",
-            "짙은 부분은 입장한 사람, 그 위 회색은 기다린 사람입니다. 파란색은 직원이 직접 한 일이고, \
-             <a href=\"#hand\">일마다</a> 아래에 있습니다. 시각은 모두 {zone}입니다."
-        );
-        let evidence = plot(522, &about, &chart) + &format!("<p class=\"note\">{note}</p>\n") + &self.film();
-        let answer = match self.figures.sold_out_at {
-            Some(_) => say!(
-                self,
-                "{came} people came, and {called} were let in.",
-                "{came}명이 왔고, {called}명이 입장했습니다."
-            ),
-            None => {
-                let left = count((self.figures.seats - self.figures.sold).unsigned_abs());
-                say!(
-                    self,
-                    "{came} people came, {called} were let in, and {left} seats were left.",
-                    "{came}명이 왔고, {called}명이 입장했으며, {left}석이 남았습니다."
-                )
+        let bottom = if self.has_seats() { 498 } else { 348 };
+        let (marks, legend) = self.marks(&axis, bottom);
+        let (came, called) = (self.figures.came, self.figures.called);
+        let chart = html! {
+            (axis.inner(62, 190, all, html! {
+                (shape("went", &area(&line_of(&|now| now.came), all)))
+                (shape("wait", &area(&line_of(&|now| now.came.saturating_sub(now.went)), all)))
+                (shape("in", &area(&line_of(&|now| now.called), all)))
+                (shape("line", &line(line_of(&|now| now.came))))
+            }))
+            (self.inside(&axis, &people))
+            @if self.has_seats() { (self.sold(&axis)) }
+            (marks)
+            (label(0.0, 56, "strong halo", "start", &t!(self, "chart-visitors")))
+            (label(1.0, 56, "strong halo", "end", &t!(self, "chart-joined", came = came, called = called)))
+            (label(0.0, 282, "strong halo", "start", &t!(self, "chart-inside")))
+            (label(1.0, 282, "strong halo", "end", &t!(self, "chart-most", n = self.figures.totals.most_in_window)))
+            @if self.has_seats() {
+                (label(0.0, 382, "strong halo", "start", &t!(self, "chart-seats")))
+                (label(1.0, 382, "strong halo", "end", &t!(self, "chart-sold", sold = self.figures.sold, seats = self.figures.seats)))
             }
+            (axis.times(bottom, self.clock))
         };
-        self.section("evening", &say!(self, "What happened?", "무슨 일이 있었나?"), &answer, &evidence)
+        let answer = t!(self, "evening-answer", came = self.n("visitors", came), called = called);
+        self.section(
+            "evening",
+            &answer,
+            html! {
+                (plot(bottom + 24, &t!(self, "evening-chart"), chart))
+                (legend)
+                p.note { (t!(self, "evening-note")) }
+                (self.film())
+            },
+        )
     }
 
-    /// How many were called or inside, under the limit.
-    fn choosing(&self, axis: &Axis, people: &[(Timestamp, People)]) -> String {
+    /// The marks of staff actions, and their legend.
+    fn marks(&self, axis: &Axis, bottom: u32) -> (Markup, Markup) {
+        let acts: Vec<(usize, &Act)> =
+            (1..).zip(by_staff(self.history)).filter(|(_, act)| axis.has(act.when.at)).collect();
+        let slots = f64::from(SLOTS);
+        let slot = |act: &Act| (axis.share(act.when.at) * slots).floor().min(slots - 1.0);
+        let (mut marks, mut legend) = (Vec::new(), Vec::new());
+        for group in acts.chunk_by(|one, next| slot(one.1) == slot(next.1)) {
+            let (first, last) = (group[0].0, group[group.len() - 1].0);
+            let x = percent((slot(group[0].1) + 0.5) / slots);
+            let mut lines: Vec<_> = group
+                .iter()
+                .map(|(_, act)| percent((axis.share(act.when.at) * LINES).round() / LINES))
+                .collect();
+            lines.dedup();
+            marks.push(html! {
+                g.hand {
+                    @for at in &lines {
+                        line x1=(x) y1="17" x2=(at) y2="38" {}
+                        line x1=(at) y1="38" x2=(at) y2=(bottom) {}
+                    }
+                    svg x=(x) {
+                        rect x="-19" y="1" width="38" height="16" rx="3" {}
+                        text y="13" text-anchor="middle" { (first) @if last > first { "+" } }
+                    }
+                }
+            });
+            let kinds: BTreeSet<_> =
+                group.iter().map(|(_, act)| t!(self, "act-kind", kind = act.event.kind())).collect();
+            legend.push(html! {
+                li { b.badge { (first) @if last > first { "–" (last) } } " " (Vec::from_iter(kinds).join(", ")) }
+            });
+        }
+        let legend = html! { @if !legend.is_empty() { ul.legend { @for item in legend { (item) } } } };
+        (html! { @for mark in marks { (mark) } }, legend)
+    }
+
+    /// How many were admitted or inside, under the capacity.
+    fn inside(&self, axis: &Axis, people: &[(Timestamp, People)]) -> Markup {
         let limits: Vec<(Timestamp, u32)> =
             self.history.policies().map(|(from, policy)| (from.at, policy.capacity)).collect();
         let most = people.iter().map(|(_, now)| now.choosing).max().unwrap_or(0);
-        // A limit that is never near would leave nothing to see.
+        // A capacity far above the actual numbers would flatten the chart.
         let near = limits.iter().map(|(_, limit)| *limit).filter(|limit| *limit <= most * 4).max();
         let high = f64::from(near.unwrap_or(0).max(most).max(1));
         let inside: Vec<(f64, f64)> =
             some(people).iter().map(|(at, now)| (axis.at(*at), high - f64::from(now.choosing))).collect();
-        let mut limit = Vec::new();
+        let mut limit = String::new();
         for (at, (from, capacity)) in limits.iter().enumerate() {
-            let until = limits.get(at + 1).map_or(axis.to, |(next, _)| axis.at(*next));
-            let y = high - f64::from(*capacity);
-            limit.extend([(axis.at(*from).max(axis.from), y), (until.clamp(axis.from, axis.to), y)]);
+            let until = limits.get(at + 1).map_or(axis.to, |(next, _)| axis.at(*next)).min(axis.to);
+            let (from, y) = (axis.at(*from).max(axis.from), high - f64::from(*capacity));
+            if from < until && y >= 0.0 {
+                limit += &line([(from, y), (until, y)]);
+            }
         }
-        let limit = if near.is_some() { shape("limit", &line(limit)) } else { String::new() };
-        let room = count(limits.last().map_or(0, |(_, limit)| *limit));
-        let shapes = shape("wait", &area(&inside, high)) + &limit;
-        axis.inner(288, 60, high, &shapes)
-            + &label("0", 306, "strong halo", "start", &say!(self, "Choosing", "고르는 중"))
-            + &label("0", 282, "soft", "start", &say!(self, "room for {room}", "정원 {room}명"))
+        axis.inner(288, 60, high, html! { (shape("wait", &area(&inside, high))) (shape("limit", &limit)) })
     }
 
     /// Seats that were held and sold.
-    fn sold(&self, axis: &Axis) -> String {
+    fn sold(&self, axis: &Axis) -> Markup {
         let mut stock: Vec<Stock> =
             self.history.stock(None).into_iter().filter(|stock| axis.has(stock.when.at)).collect();
         let end = Moment { at: axis.end(), offset: 0 };
@@ -168,72 +200,51 @@ impl Page<'_> {
         let points = |of: &dyn Fn(&Stock) -> i64| -> Vec<(f64, f64)> {
             some(&stock).iter().map(|now| (axis.at(now.when.at), high - float(of(now)))).collect()
         };
-        let held = shape("wait", &area(&points(&|now| now.sold + now.held), high));
-        let sold = shape("in", &area(&points(&|now| now.sold), high));
-        let mut chart = axis.inner(388, 110, high, &(held + &sold));
-        chart += &label("0", 402, "strong halo", "start", &say!(self, "Seats", "좌석"));
-        let (sold, seats) =
-            (count(self.figures.sold.unsigned_abs()), count(self.figures.seats.unsigned_abs()));
-        let says = match self.figures.sold_out_at {
-            Some(at) => {
-                let time = self.clock.minute(at);
-                say!(self, "all {seats} sold at {time}", "{time} {seats}석 매진")
-            }
-            None => say!(self, "{sold} of {seats} sold", "{seats}석 중 {sold}석 판매"),
-        };
-        chart + &label("100%", 382, "strong halo", "end", &says)
+        axis.inner(
+            388,
+            110,
+            high,
+            html! {
+                (shape("wait", &area(&points(&|now| now.sold + now.held), high)))
+                (shape("in", &area(&points(&|now| now.sold), high)))
+            },
+        )
     }
 
-    /// The hall with most seats, filling.
-    fn film(&self) -> String {
-        let showings = (0..).zip(&self.history.halls.showings);
-        let largest = showings.filter(|(_, shown)| shown.hall.seats.len() <= SMALL);
+    /// How the largest hall that fits a small picture filled.
+    fn film(&self) -> Markup {
+        let sales = &self.history.sales;
+        let small =
+            (0_u32..).zip(&self.history.halls.showings).filter(|(_, shown)| shown.hall.seats.len() <= SMALL);
         let Some((at, shown)) =
-            largest.max_by_key(|(at, shown)| (shown.hall.seats.len(), std::cmp::Reverse(*at)))
+            small.max_by_key(|(at, shown)| (shown.hall.seats.len(), std::cmp::Reverse(*at)))
         else {
-            return String::new();
+            return html! {};
         };
-        let mut bookings: Vec<(Timestamp, Vec<u32>)> = Vec::new();
-        for booking in &self.history.sales.bookings {
-            if self.history.sales.hold_of(booking.hold).showing == at {
-                bookings.push((booking.when.at, booking.kept().collect()));
-            }
-        }
-        let (Some(first), Some(last)) = (bookings.first(), bookings.last()) else { return String::new() };
-        let (begin, width) = (first.0.min(self.opened.max(first.0)), last.0.ms_since(first.0));
+        let stands = |it: &&Booking| sales.hold_of(it.hold).showing == at && it.kept().next().is_some();
+        let bookings: Vec<&Booking> = sales.bookings.iter().filter(stands).collect();
+        let [first, .., last] = bookings[..] else { return html! {} };
         let drawing = Drawing::of(&shown.hall);
-        let (mut frames, mut sold, mut path, mut next) =
-            (String::new(), 0, String::new(), bookings.iter().peekable());
         let mut free = String::new();
-        let each: Vec<u32> = (0..).take(shown.hall.seats.len()).collect();
-        each.iter().for_each(|seat| drawing.bars(&[*seat], &mut free));
-        for frame in 1..=FRAMES {
-            let until = Timestamp(begin.0 + width * frame / FRAMES);
-            while let Some((_, seats)) = next.next_if(|(when, _)| *when <= until) {
-                sold += seats.len();
-                seats.iter().for_each(|seat| drawing.bars(&[*seat], &mut path));
+        (0..).take(shown.hall.seats.len()).for_each(|seat| drawing.bars(&[seat], &mut free));
+        let (mut booked, mut next) = (0, bookings.iter().peekable());
+        let frames = (1..=FRAMES).map(|frame| {
+            let until = Timestamp(first.when.at.0 + last.when.at.ms_since(first.when.at) * frame / FRAMES);
+            let mut path = String::new();
+            while let Some(booking) = next.next_if(|booking| booking.when.at <= until) {
+                booked += booking.kept().count();
+                booking.kept().for_each(|seat| drawing.bars(&[seat], &mut path));
             }
-            // Frames of one minute are told apart by their seconds.
-            let is_quick = width < FRAMES * 60_000;
-            let time = if is_quick { self.clock.time(until) } else { self.clock.minute(until) };
-            let number = count(sold as u64);
-            let says = say!(self, "{number} sold", "{number}석");
-            // What was drawn once is used again.
-            let before: String = (1..frame).map(|nth| format!("<use href=\"#sold-{nth}\"/>")).collect();
-            let ground = if frame == 1 {
-                format!("<path id=\"free\" class=\"free\" d=\"{free}\"/>")
-            } else {
-                "<use href=\"#free\"/>".to_owned()
+            let says = self.n("seats", booked);
+            // Later frames reuse the shapes of earlier ones.
+            let shapes = html! {
+                @if frame == 1 { path id="free" class="free" d=(free) {} } @else { use href="#free" {} }
+                @for nth in 1..frame { use href={ "#sold-" (nth) } {} }
+                path id={ "sold-" (frame) } class="sold" d=(path) {}
             };
-            let new =
-                format!("<path id=\"sold-{frame}\" class=\"sold\" d=\"{}\"/>", std::mem::take(&mut path));
-            let picture = drawing.small(&says, &(ground + &before + &new));
-            frames += &format!("<li>{picture} <b>{time}</b> <small>{says}</small></li>\n");
-        }
-        let name = text(shown.hall.name());
-        let title = say!(self, "How one hall filled: {name}", "상영관 하나가 차는 모습: {name}");
-        format!(
-            "<figure>\n<figcaption><h3>{title}</h3></figcaption>\n<ol class=\"film\">\n{frames}</ol>\n</figure>\n"
-        )
+            html! { li { (drawing.svg(&says, shapes)) b { (self.clock.time(until)) } " " small { (says) } } }
+        });
+        let title = t!(self, "film-title", showing = self.showing(at));
+        figure(&title, &t!(self, "film-caption"), html! { ol.film { @for frame in frames { (frame) } } })
     }
 }

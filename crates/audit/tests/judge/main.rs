@@ -9,6 +9,7 @@ mod faults;
 mod house;
 mod protected;
 mod report;
+mod report_statements;
 mod small;
 mod staff;
 mod stories;

@@ -249,14 +249,17 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
     assert_eq!(for_sale, [5, 4, 3, 4, 3], "only staff change it");
 
     let [english, korean] = [Language::English, Language::Korean].map(|language| report(language).html());
-    for says in
-        ["removed 4 tickets, 1 of them before", "Numbers: 3–5", "&lt;b&gt;a bot", "kept them off sale"]
-    {
+    for says in [
+        "removed 4 queue tickets, 1 of them before",
+        "Numbers: 3–5",
+        "&lt;b&gt;a bot",
+        "Cancelled and blocked 1 seat",
+    ] {
         assert!(english.contains(says), "{says}");
     }
     assert!(korean.contains("대기표 4장을 제거했으며") && !korean.contains("<b>a bot"));
     assert!(
-        !english.contains("Changed the rules") && !english.contains("random delay"),
+        !english.contains("Changed the policy") && !english.contains("random delay"),
         "timers are not staff"
     );
 }
@@ -270,7 +273,7 @@ fn the_report_shows_a_rule_that_staff_switch_off_and_keeps_group_names_as_text()
     let page =
         Report { history: &history, judge: &judge, clock: &clock, language: Language::English, version: "1" }
             .html();
-    assert!(page.contains("<code>max_per_source</code> from 3 to null") && page.contains("&lt;i&gt;"));
+    assert!(page.contains("max_per_source from 3 to off") && page.contains("&lt;i&gt;"));
 }
 
 #[test]

@@ -1,0 +1,61 @@
+//! The policy at opening time, and its changes setting by setting.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::{Value, json};
+use usher_events::event::{Event, OpeningScheduled, PolicyChanged};
+use usher_events::policy::Policy;
+use usher_log::record::Offset;
+
+use crate::history::{Act, History};
+
+/// One setting that one event changed. A setting that is switched off is null.
+pub(super) struct Change<'a> {
+    pub(super) act: &'a Act,
+    pub(super) setting: String,
+    pub(super) from: Value,
+    pub(super) to: Value,
+}
+
+pub(super) fn settings(policy: &Policy) -> BTreeMap<String, Value> {
+    let mut all: BTreeMap<String, Value> =
+        serde_json::to_value(policy).and_then(serde_json::from_value).unwrap_or_default();
+    // Events leave these out at their defaults, which do not mean "off".
+    all.insert("join".to_owned(), json!(policy.join));
+    all.insert("sold_until_s".to_owned(), json!(policy.sold_until_s));
+    all
+}
+
+/// The position at which the opening time came. With a beacon, admissions start later.
+pub(super) fn opening_position(history: &History) -> Offset {
+    let opens = |act: &&Act| matches!(*act.event, Event::LobbyClosed(_) | Event::OpeningOpened(_));
+    history.acts.iter().find(opens).map_or(Offset::MAX, |act| act.when.offset)
+}
+
+/// The policy at opening time, or the latest one if that has not come.
+pub(super) fn promised(history: &History) -> Policy {
+    let opening = opening_position(history);
+    let before = history.policies().take_while(|(when, _)| when.offset < opening);
+    before.last().map(|(_, policy)| policy.clone()).unwrap_or_default()
+}
+
+/// Every change since the opening was scheduled, in order.
+pub(super) fn changes(history: &History) -> Vec<Change<'_>> {
+    let (mut changes, mut current) = (Vec::new(), None);
+    for act in &history.acts {
+        let (Event::OpeningScheduled(OpeningScheduled { policy, .. })
+        | Event::PolicyChanged(PolicyChanged { policy, .. })) = &*act.event
+        else {
+            continue;
+        };
+        let after = settings(policy);
+        let Some(before) = current.replace(after.clone()) else { continue };
+        for setting in before.keys().chain(after.keys()).collect::<BTreeSet<_>>() {
+            let [from, to] = [&before, &after].map(|all| all.get(setting).cloned().unwrap_or_default());
+            if from != to {
+                changes.push(Change { act, setting: setting.clone(), from, to });
+            }
+        }
+    }
+    changes
+}

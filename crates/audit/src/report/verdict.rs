@@ -1,0 +1,86 @@
+//! The top of the first page: the verdict, and everything that qualifies it.
+
+use maud::{Markup, html};
+
+use super::Page;
+
+impl Page<'_> {
+    pub(super) fn verdict(&self) -> Markup {
+        let rules = self.figures.rules.len();
+        let broken = self.figures.rules.iter().filter(|finding| finding.broken > 0).count();
+        let last = self.history.last.0.at;
+        html! {
+            header {
+                p {
+                    b { (t!(self, "report")) } " " span { (self.history.title()) } " "
+                    small { (t!(self, "as-of", time = self.date_time(last), zone = self.clock.name())) }
+                }
+                h1 {
+                    @if broken > 0 {
+                        b { (t!(self, "verdict-broken", broken = broken, rules = rules)) }
+                    } @else {
+                        (t!(self, "verdict-held", rules = rules)) " "
+                        span { (t!(self, "verdict-unprovable", n = self.figures.unprovable.len())) }
+                    }
+                }
+                p.lead { (self.lead().join(" ")) }
+                @if let Some(warning) = self.draw_warning() {
+                    p.notice { b { (t!(self, "notice-draw")) } " " (t!(self, warning)) }
+                }
+                p.notice { b { (t!(self, "notice-evidence")) } " " (self.evidence()) }
+                @if self.figures.reasons_omitted { p.notice { (t!(self, "notice-omitted")) } }
+                (self.benefit_summary())
+            }
+        }
+    }
+
+    fn lead(&self) -> Vec<String> {
+        let figures = &self.figures;
+        let (date, time) =
+            (self.clock.date(self.opened, self.report.language), self.clock.minute(self.opened));
+        let (is_open, is_closed) =
+            (self.first_act("OpeningOpened").is_some(), self.first_act("OpeningClosed").is_some());
+        let mut lead = vec![
+            t!(self, if is_open { "lead-opened" } else { "lead-scheduled" }, date = date, time = time),
+            t!(self, "lead-joined", visitors = self.n("visitors", figures.came)),
+        ];
+        if !self.has_seats() {
+            lead.push(t!(self, "lead-no-showings"));
+        } else if is_open && figures.seats > 0 {
+            lead.push(t!(self, "lead-sold", sold = figures.sold, seats = self.n("seats", figures.seats)));
+        }
+        lead.extend(figures.sold_out_at.map(|at| t!(self, "lead-sold-out", time = self.date_time(at))));
+        let cancelled = self.history.halls.showings.iter().filter(|shown| shown.showing.cancelled).count();
+        lead.extend((cancelled > 0).then(|| t!(self, "lead-cancelled", n = cancelled)));
+        lead.extend((is_open && !is_closed).then(|| t!(self, "lead-not-closed")));
+        lead
+    }
+
+    /// Why the organiser could have steered the draw, if so.
+    fn draw_warning(&self) -> Option<&'static str> {
+        match (self.history.announced()?.beacon.as_ref(), self.lobby()) {
+            (_, Some(lobby)) if lobby.count == 0 => None,
+            (None, _) => Some("notice-no-beacon"),
+            (Some(beacon), Some(lobby)) if lobby.at >= beacon.round_at => Some("notice-late-lobby"),
+            (Some(_), _) => None,
+        }
+    }
+
+    /// What the log was compared with.
+    fn evidence(&self) -> String {
+        let evidence = &self.figures.evidence;
+        if evidence.checkpoints + evidence.receipts == 0 {
+            return t!(self, "evidence-none");
+        }
+        t!(
+            self,
+            "evidence",
+            checkpoints = self.n("checkpoints", evidence.checkpoints),
+            receipts = self.n("receipts", evidence.receipts),
+            covered = evidence.records,
+            records = self.history.records,
+            witnesses = evidence.witnesses.len(),
+            names = evidence.witnesses.join(", "),
+        )
+    }
+}
