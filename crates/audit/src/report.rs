@@ -1,7 +1,7 @@
 //! The audit report: what was promised, what happened, and the evidence.
 //!
-//! The same records of the opening, evidence, language and time zone give the same bytes. Nothing may depend on
-//! other openings, because an extract has to give the same report as the whole log.
+//! The same records of the opening, evidence, language and time zone give the same bytes. Nothing may depend
+//! on other openings, because an extract has to give the same report as the whole log.
 
 /// A message from `messages/*/report.ftl` in the page's language.
 macro_rules! t {
@@ -144,7 +144,8 @@ impl<'a> Page<'a> {
                 head {
                     meta charset="utf-8";
                     meta name="viewport" content="width=device-width, initial-scale=1";
-                    meta http-equiv="Content-Security-Policy" content={ "default-src 'none'; style-src 'sha256-" (hash) "'" };
+                    meta http-equiv="Content-Security-Policy"
+                        content={ "default-src 'none'; style-src 'sha256-" (hash) "'" };
                     title { (t!(self, "report")) ": " (self.history.title()) }
                     style { (PreEscaped(&style)) }
                 }
@@ -193,7 +194,9 @@ impl<'a> Page<'a> {
         html! {
             thead { tr {
                 @for column in columns {
-                    th.n[matches!(*column, "count" | "amount")] scope="col" { (t!(self, &format!("column-{column}"))) }
+                    th.n[matches!(*column, "count" | "amount")] scope="col" {
+                        (t!(self, &format!("column-{column}")))
+                    }
                 }
             } }
         }

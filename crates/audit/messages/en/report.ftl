@@ -103,9 +103,9 @@ verdict-broken = { $broken ->
     [one] 1 of { $rules } rules was broken.
    *[other] { $broken } of { $rules } rules were broken.
 }
-lead-opened = The queue opened on { $date } at { $time }.
+lead-opened = The queue opened at { $time } on { $date }.
 lead-scheduled = The opening was scheduled for { $date } at { $time }, and admissions had not started by the last record.
-lead-joined = { $visitors } joined.
+lead-joined = In all, { $visitors } joined.
 lead-no-showings = This opening has no showings, so it sold no seats.
 lead-sold = Visitors have booked { $sold } of the { $seats } on public sale.
 lead-sold-out = It first sold out at { $time }.
@@ -363,6 +363,7 @@ act-admitted = Admitted { $visitors } manually.
 act-removed = Removed { $tickets }.
 act-kind = { $kind ->
     [PolicyChanged] policy changed
+    [ShowingChanged] showing changed or cancelled
     [SeatsBlocked] seats blocked
     [SeatsUnblocked] seats released
     [HouseSeatsReleased] seats released

@@ -347,6 +347,7 @@ act-admitted = { $visitors }을 수동으로 입장시켰습니다.
 act-removed = { $tickets }을 제거했습니다.
 act-kind = { $kind ->
     [PolicyChanged] 정책 변경
+    [ShowingChanged] 회차 변경·취소
     [SeatsBlocked] 판매 중지
     [SeatsUnblocked] 판매 재개
     [HouseSeatsReleased] 판매 재개

@@ -23,7 +23,9 @@ impl Page<'_> {
             html! {
                 th scope="row" { a href={ "#" (name(&benefit.kind)) } { (self.benefit_title(benefit)) } }
                 td { (self.benefit_total(benefit)) }
-                td { @if let Some(case) = benefit.cases.first() { (shortened(self.case(benefit.kind, case), EXAMPLE_CHARS)) } }
+                @if let Some(case) = benefit.cases.first() {
+                    td { (shortened(self.case(benefit.kind, case), EXAMPLE_CHARS)) }
+                }
             }
         };
         html! {
@@ -41,19 +43,26 @@ impl Page<'_> {
             return html! {};
         }
         let cases = self.n("cases", benefits.iter().map(|benefit| benefit.count).sum::<usize>());
-        self.section("benefits", &t!(self, "benefits-answer", cases = cases), html! {
-            p { (t!(self, "benefits-text")) }
-            @for benefit in benefits {
-                h3 id=(name(&benefit.kind)) { (self.benefit_title(benefit)) ": " (self.benefit_total(benefit)) }
-                p.note { (t!(self, &format!("benefit-{}-note", name(&benefit.kind)))) }
-                (self.table("rows cases", &["when", "who", "result"], ROWS, benefit.cases.iter(), |case| html! {
-                    th scope="row" { (self.time(case.at)) }
-                    td { (self.actor(&case.actor)) (self.quote(case.reason.as_deref())) }
-                    td { (self.case(benefit.kind, case)) }
-                }))
-                (self.not_listed(benefit.count - benefit.cases.len()))
-            }
-        })
+        self.section(
+            "benefits",
+            &t!(self, "benefits-answer", cases = cases),
+            html! {
+                p { (t!(self, "benefits-text")) }
+                @for benefit in benefits {
+                    h3 id=(name(&benefit.kind)) {
+                        (self.benefit_title(benefit)) ": " (self.benefit_total(benefit))
+                    }
+                    p.note { (t!(self, &format!("benefit-{}-note", name(&benefit.kind)))) }
+                    @let cases = benefit.cases.iter();
+                    (self.table("rows cases", &["when", "who", "result"], ROWS, cases, |case| html! {
+                        th scope="row" { (self.time(case.at)) }
+                        td { (self.actor(&case.actor)) (self.quote(case.reason.as_deref())) }
+                        td { (self.case(benefit.kind, case)) }
+                    }))
+                    (self.not_listed(benefit.count - benefit.cases.len()))
+                }
+            },
+        )
     }
 
     fn benefit_title(&self, benefit: &Benefit) -> String {

@@ -12,8 +12,8 @@ use usher_log::record::Offset;
 use super::{NAMED, ROWS, policy, who};
 use crate::history::{Act, History, Holder, How, Moment};
 
-/// These settings change the pace of the queue for everybody, and staff tune them during a sale. `phases` has no
-/// effect until a phase starts.
+/// These settings change the pace of the queue for everybody, and staff tune them during a sale. `phases` has
+/// no effect until a phase starts.
 const NEUTRAL: [&str; 4] = ["capacity", "admissions_per_minute", "max_tickets", "phases"];
 /// These settings apply when a visitor joins.
 const ON_JOIN: [&str; 5] = ["join", "groups", "max_per_source", "max_per_source_after_draw", "rejoin"];
@@ -44,7 +44,8 @@ pub enum BenefitKind {
 #[derive(Debug, Clone, Serialize)]
 pub struct Benefit {
     pub kind: BenefitKind,
-    /// The numbers of cases, seats and queue tickets, including those that are not listed.
+    /// The number of cases, and the sums of their seats and queue tickets, including cases that are not
+    /// listed.
     pub count: usize,
     pub seats: usize,
     pub tickets: usize,

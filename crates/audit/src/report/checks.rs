@@ -46,7 +46,8 @@ impl Page<'_> {
             html! {
                 th scope="row" { b.alarm { (count(violation.offset)) } }
                 td { (self.promise(violation.broken.rule())) }
-                @if self.figures.reasons_omitted { td { (t!(self, "omitted")) } } @else { td lang="en" { (violation.broken) } }
+                @if self.figures.reasons_omitted { td { (t!(self, "omitted")) } }
+                @else { td lang="en" { (violation.broken) } }
             }
         };
         let all = usize::try_from(referee.broken()).unwrap_or(usize::MAX);
@@ -117,9 +118,14 @@ impl Page<'_> {
                 th scope="row" {
                     (self.promise(finding.rule))
                     @for change in changes.iter().take(CHANGES) {
-                        " " small { (self.time(change.act.when.at)) ", " (self.actor(&change.act.actor)) ": " (self.change(change)) }
+                        " " small {
+                            (self.time(change.act.when.at)) ", " (self.actor(&change.act.actor)) ": "
+                            (self.change(change))
+                        }
                     }
-                    @if changes.len() > CHANGES { " " small { (t!(self, "not-listed", n = changes.len() - CHANGES)) } }
+                    @if changes.len() > CHANGES {
+                        " " small { (t!(self, "not-listed", n = changes.len() - CHANGES)) }
+                    }
                 }
                 td {
                     @if finding.broken == 0 {

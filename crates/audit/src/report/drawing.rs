@@ -66,7 +66,8 @@ impl Drawing {
     pub(super) fn svg(&self, label: &str, shapes: Markup) -> Markup {
         html! {
             svg width={ (number(self.width / SEAT)) "em" } height={ (number(self.height / SEAT)) "em" }
-                viewBox={ "0 0 " (number(self.width)) " " (number(self.height)) } role="img" aria-label=(label) {
+                viewBox={ "0 0 " (number(self.width)) " " (number(self.height)) }
+                role="img" aria-label=(label) {
                 (shapes)
             }
         }

@@ -89,7 +89,8 @@ pub struct Figures {
     pub joins_without_source: u64,
     /// Each kind of staff action that occurred and can favour somebody.
     pub benefits: Vec<Benefit>,
-    /// Whether the draw depends on a public random value. If not, the holder of the draw key can choose a winner.
+    /// Whether the draw depends on a public random value. If not, the holder of the draw key can choose a
+    /// winner.
     pub beacon: bool,
     pub evidence: Evidence,
     pub unprovable: Vec<Unprovable>,

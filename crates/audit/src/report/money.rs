@@ -29,7 +29,10 @@ impl Page<'_> {
             };
             t!(self, "amount", amount = amount, currency = currency)
         };
-        html! { @if sums.is_empty() { "–" } @for (currency, amount) in sums { div { (one(currency, *amount)) } } }
+        html! {
+            @if sums.is_empty() { "–" }
+            @for (currency, amount) in sums { div { (one(currency, *amount)) } }
+        }
     }
 
     pub(super) fn money(&self) -> Markup {
@@ -42,7 +45,8 @@ impl Page<'_> {
         totals.extend([("money-due", &figures.back), ("money-refunded", &figures.refunded)]);
         let row = |(id, payments): (&str, &Payments)| {
             html! {
-                th scope="row" { (t!(self, id)) } td.n { (count(payments.count)) } td.n { (self.amounts(&payments.amounts)) }
+                th scope="row" { (t!(self, id)) } td.n { (count(payments.count)) }
+                td.n { (self.amounts(&payments.amounts)) }
             }
         };
         self.section(
@@ -99,22 +103,19 @@ impl Page<'_> {
         self.table("rows", &["due", "amount", "reason"], ROWS, refunds.into_iter(), row)
     }
 
-    /// Why a payment booked nothing. The recorded reason is not enough: `too-late` also stands for a cancelled
-    /// showing or a replaced plan, and `hold-released` for a hold that the buyer did not release.
+    /// Why a payment booked nothing. The recorded reason is not enough: `too-late` also stands for a
+    /// cancelled showing or a replaced plan, and `hold-released` for a hold that the buyer did not release.
     fn not_booked(&self, refund: &Refund) -> String {
         let hold = self.history.sales.hold_of(refund.hold);
         let showing = self.history.halls.shown(hold.showing).map(|shown| &shown.showing.showing);
-        let meanwhile = |happened: &dyn Fn(&Event) -> bool| {
-            let mut acts =
-                self.history.acts.iter().filter(|act| (hold.began()..refund.when).contains(&act.when));
-            acts.any(|act| happened(&act.event))
-        };
-        let cancelled = meanwhile(
-            &|event| matches!(event, Event::ShowingChanged(it) if it.showing.cancelled && Some(&it.showing.showing) == showing),
-        );
-        let replaced = meanwhile(
-            &|event| matches!(event, Event::HallChanged(it) if it.fresh && Some(&it.showing.showing) == showing),
-        );
+        let (mut cancelled, mut replaced) = (false, false);
+        for act in self.history.acts.iter().filter(|act| (hold.began()..refund.when).contains(&act.when)) {
+            if let Event::ShowingChanged(event) = &*act.event {
+                cancelled |= event.showing.cancelled && Some(&event.showing.showing) == showing;
+            } else if let Event::HallChanged(event) = &*act.event {
+                replaced |= event.fresh && Some(&event.showing.showing) == showing;
+            }
+        }
         let ended = hold.ended.map_or(hold.expires_at, |(ended, _)| ended.at);
         let closed = ended < hold.expires_at
             && self.first_act("OpeningClosed").is_some_and(|act| act.when.at <= ended);

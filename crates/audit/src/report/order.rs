@@ -39,14 +39,16 @@ impl Page<'_> {
         let rules = rules(most);
         let across =
             |rule: &f64| format!("M{} {}H{}", number(axis.from), number(most - rule), number(axis.to));
+        let grid: String = rules.iter().map(across).collect();
         plot(
             height + 34,
             &t!(self, about),
             html! {
-                (axis.inner(10, height, most, html! { (shape("rule", &rules.iter().map(across).collect::<String>())) (shapes) }))
+                (axis.inner(10, height, most, html! { (shape("rule", &grid)) (shapes) }))
                 @for rule in &rules {
                     @let y = 6 + ((most - rule) / most * f64::from(height)) as u32;
-                    (label(0.0, y, "soft halo", "start", &t!(self, "queue-number", list = count(*rule as u64))))
+                    (label(0.0, y, "soft halo", "start",
+                        &t!(self, "queue-number", list = count(*rule as u64))))
                 }
                 (axis.times(height + 10, self.clock))
             },
@@ -90,19 +92,26 @@ impl Page<'_> {
         let tails =
             |missed: bool| some().filter(late).filter(|it| it.missed == missed).map(tail).collect::<String>();
         let shapes = html! {
-            (shape("tail", &tails(false))) (shape("tail missed", &tails(true))) (shape("dot", &dots(some().map(point))))
+            (shape("tail", &tails(false))) (shape("tail missed", &tails(true)))
+            (shape("dot", &dots(some().map(point))))
         };
         let later = calls.iter().filter(late).count();
         let missed = calls.iter().filter(late).filter(|call| call.missed).count();
-        self.section("order", &self.answer(Rule::Order), html! {
-            p {
-                (t!(self, "order-text", all = calls.len(), in_turn = calls.len() - later))
-                // If the order was broken, absence does not explain every delay.
-                @if later > 0 && self.held(Rule::Order) { " " (t!(self, "order-late", away = later - missed, missed = missed)) }
-            }
-            (self.scatter("order-chart", &axis, (most, 470), shapes))
-            (self.sampled(drawn))
-        })
+        self.section(
+            "order",
+            &self.answer(Rule::Order),
+            html! {
+                p {
+                    (t!(self, "order-text", all = calls.len(), in_turn = calls.len() - later))
+                    // If the order was broken, absence does not explain every delay.
+                    @if later > 0 && self.held(Rule::Order) {
+                        " " (t!(self, "order-late", away = later - missed, missed = missed))
+                    }
+                }
+                (self.scatter("order-chart", &axis, (most, 470), shapes))
+                (self.sampled(drawn))
+            },
+        )
     }
 
     fn sampled(&self, every: usize) -> Markup {

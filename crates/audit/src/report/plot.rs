@@ -140,12 +140,12 @@ pub(super) fn label(share: f64, y: u32, class: &str, anchor: &str, says: &str) -
     html! { text x=(percent(share)) y=(y) class=(class) text-anchor=(anchor) { (says) } }
 }
 
-/// A line through points.
+/// A line in steps: a count keeps its value until the next point.
 pub(super) fn line(points: impl IntoIterator<Item = (f64, f64)>) -> String {
     let mut path = String::new();
     for (x, y) in points {
-        let command = if path.is_empty() { 'M' } else { 'L' };
-        path.push_str(&format!("{command}{} {}", number(x), number(y)));
+        let (across, down) = if path.is_empty() { ('M', ' ') } else { ('H', 'V') };
+        path.push_str(&format!("{across}{}{down}{}", number(x), number(y)));
     }
     path
 }

@@ -37,7 +37,8 @@ impl Page<'_> {
                 figure {
                     figcaption {
                         h2.unseen { (t!(self, "halls-title")) }
-                        p { (t!(self, "halls-caption")) @if rest > 0 { " " (t!(self, "halls-more", n = rest)) } }
+                        p { (t!(self, "halls-caption"))
+                            @if rest > 0 { " " (t!(self, "halls-more", n = rest)) } }
                     }
                     ul.halls { @for (at, shown) in drawn { (self.hall(at, shown)) } }
                 }
@@ -131,8 +132,9 @@ impl Page<'_> {
                 drawing.places.iter().zip(&times).filter(|(_, times)| (**times).min(16) == u64::from(size));
             dots(seats.map(|(place, _)| *place))
         };
+        let sizes = (1..=16).map(|size| (size, dots_of(size))).filter(|(_, path)| !path.is_empty());
         let shapes = html! {
-            @for (size, path) in (1..=16).map(|size| (size, dots_of(size))).filter(|(_, path)| !path.is_empty()) {
+            @for (size, path) in sizes {
                 path stroke-width=(number(7.0 * f64::from(size).sqrt())) d=(path) {}
             }
             (drawing.circle("ring", seat, 21))
@@ -166,8 +168,11 @@ impl Page<'_> {
             };
             // Only bars that are wider than their label get one.
             if to - from > 0.08 {
-                let class = if to - from > 0.16 { "halo" } else { "halo wide" };
-                names.push(label(f64::midpoint(from, to), 22, class, "middle", &name));
+                let middle = f64::midpoint(from, to);
+                let is_dark = holder.booked.is_some_and(|booked| axis.share(booked.at) < middle);
+                let class =
+                    [if is_dark { "inverse" } else { "" }, if to - from > 0.16 { "" } else { "wide" }];
+                names.push(label(middle, 22, class.join(" ").trim(), "middle", &name));
             }
         }
         let title = t!(self, "holders-title", seat = self.seats_at(showing, &[seat]));
@@ -215,7 +220,8 @@ impl Page<'_> {
                     (stretched(8, 117, [0.0, 60.0, f64::from(most)], shape("in", &bars)))
                     line.base x1="0" x2="100%" y1="125" y2="125" {}
                     @for (third, anchor) in (0_u32..).zip(["start", "middle", "middle", "end"]) {
-                        (label(f64::from(third) / 3.0, 145, "soft", anchor, &t!(self, "unit-s", n = third * 10)))
+                        (label(f64::from(third) / 3.0, 145, "soft", anchor,
+                            &t!(self, "unit-s", n = third * 10)))
                     }
                 },
             ),

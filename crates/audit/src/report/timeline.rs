@@ -12,8 +12,8 @@ use super::staff_actions::by_staff;
 use super::{Page, figure};
 use crate::history::{Act, Booking, How, Moment, Stock};
 
-/// Staff actions share one badge for each of this many equal parts of the axis. A badge fits its part even on a
-/// phone, and the words are in a legend, so labels cannot overlap.
+/// Staff actions share one badge for each of this many equal parts of the axis. A badge fits its part even on
+/// a phone, and the words are in a legend, so labels cannot overlap.
 const SLOTS: u32 = 8;
 /// The most vertical lines for staff actions.
 const LINES: f64 = 200.0;
@@ -112,10 +112,12 @@ impl Page<'_> {
             (label(0.0, 56, "strong halo", "start", &t!(self, "chart-visitors")))
             (label(1.0, 56, "strong halo", "end", &t!(self, "chart-joined", came = came, called = called)))
             (label(0.0, 282, "strong halo", "start", &t!(self, "chart-inside")))
-            (label(1.0, 282, "strong halo", "end", &t!(self, "chart-most", n = self.figures.totals.most_in_window)))
+            (label(1.0, 282, "strong halo", "end",
+                &t!(self, "chart-most", n = self.figures.totals.most_in_window)))
             @if self.has_seats() {
                 (label(0.0, 382, "strong halo", "start", &t!(self, "chart-seats")))
-                (label(1.0, 382, "strong halo", "end", &t!(self, "chart-sold", sold = self.figures.sold, seats = self.figures.seats)))
+                (label(1.0, 382, "strong halo", "end",
+                    &t!(self, "chart-sold", sold = self.figures.sold, seats = self.figures.seats)))
             }
             (axis.times(bottom, self.clock))
         };
@@ -162,7 +164,8 @@ impl Page<'_> {
             let kinds: BTreeSet<_> =
                 group.iter().map(|(_, act)| t!(self, "act-kind", kind = act.event.kind())).collect();
             legend.push(html! {
-                li { b.badge { (first) @if last > first { "–" (last) } } " " (Vec::from_iter(kinds).join(", ")) }
+                li { b.badge { (first) @if last > first { "–" (last) } }
+                    " " (Vec::from_iter(kinds).join(", ")) }
             });
         }
         let legend = html! { @if !legend.is_empty() { ul.legend { @for item in legend { (item) } } } };
