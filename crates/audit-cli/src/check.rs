@@ -105,7 +105,7 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     if let Some(opening) =
         options.opening.as_ref().filter(|_| openings == 0 && read.judge.referee.broken() == 0)
     {
-        return Err(Failure::Asked(format!("{} has no records of opening `{opening}`", read.place)));
+        return Err(reading::no_records(&read.place, opening));
     }
     let duplicates = read.judge.referee.duplicates();
     let found = Findings {
@@ -197,6 +197,11 @@ fn list(names: &BTreeSet<String>) -> String {
 
 fn evidence_text(found: &Findings) -> String {
     let mut text = String::new();
+    for position in &found.evidence.excluded {
+        text += &format!(
+            "  WARNING the record at {position} was not checked: the organiser excluded it (writer.pass_over)\n"
+        );
+    }
     if let Some(published) = &found.compared.published {
         let checkpoints = some(published.checkpoints, "checkpoint", "checkpoints");
         let mut says = format!("the published heads are signed: {checkpoints}");

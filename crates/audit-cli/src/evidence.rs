@@ -13,7 +13,7 @@ use usher_config::Config;
 use usher_events::ids::OpeningId;
 
 use super::checkpoints::Published;
-use super::reading::{self, Read};
+use super::reading::{self, Opened, Read};
 use super::receipts::Receipts;
 use super::witness_key::WitnessKey;
 use super::{Failure, Source};
@@ -132,6 +132,8 @@ pub(super) async fn read(
     options: &Options,
     mut each: impl FnMut(&Seen<'_>),
 ) -> Result<(Read, Compared), Failure> {
+    let extracted = reading::extract_at(config, source)?.map(|extract| extract.header.opening);
+    let only = only.or(extracted.as_ref());
     let applies = |head: &Head| {
         only.is_none_or(|only| *only == head.opening)
             && source.as_of.as_ref().is_none_or(|as_of| head.position <= as_of.position(head.partition))
@@ -167,7 +169,9 @@ pub(super) async fn read(
     }
     // A single opening needs only its partition.
     let only = only.or_else(|| covered.keys().next().filter(|_| options.is_focused && covered.len() == 1));
-    let mut read = reading::read_with(config, source, only, heads, |seen| {
+    let mut opened = Opened::new(config, source, only)?;
+    heads.into_iter().for_each(|head| opened.told(head));
+    let mut read = reading::read(opened, source, |seen| {
         receipts.see(seen);
         each(seen);
     })
@@ -180,6 +184,7 @@ pub(super) async fn read(
         witnesses: published.iter().flat_map(|it| it.witnesses.iter().cloned()).collect(),
         receipts: compared.receipts.as_ref().map_or(0, |it| it.receipts),
         records: covered.values().sum(),
+        ..read.judge.evidence
     };
     Ok((read, compared))
 }

@@ -7,15 +7,12 @@ use std::process::ExitCode;
 use clap::Args;
 use usher_audit::words::some;
 use usher_backup::extract::{self, Extraction, Header, Trailer, WriteError};
-use usher_backup::{log_copy, logs};
 use usher_config::Config;
-use usher_events::event::Signs;
 use usher_events::ids::OpeningId;
-use usher_http::key_ring::{self, PublicKey};
 use usher_text::terminal;
 
 use super::reading::Opened;
-use super::{Failure, Source, reading, receipt};
+use super::{Failure, Source, receipt};
 
 #[derive(Debug, Args)]
 pub struct Options {
@@ -37,7 +34,8 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
         return Err(Failure::Asked(format!("{file} exists and is not an extract: choose another --to")));
     }
     let mut opened = Opened::new(config, &source, Some(&opening))?;
-    let header = Header::new(opening.clone(), opened.partitions, receipt_keys(config, &source).await?);
+    let header =
+        Header::new(opening.clone(), opened.partitions, receipt::public_keys(config, &source).await?);
     let (partition, keys) = (header.partition(), header.receipt_keys().count());
     let until = source.as_of.as_ref().map(|as_of| as_of.position(partition));
     let extraction = Extraction::new(header, until, opened.pass_over.clone()).map_err(Failure::log)?;
@@ -77,19 +75,4 @@ async fn write(mut extraction: Extraction, opened: &mut Opened, to: &Path) -> Re
             return Ok(trailer);
         }
     }
-}
-
-/// The public halves of the receipt keys in the settings, the key register and the data directory.
-async fn receipt_keys(config: &Config, source: &Source) -> Result<Vec<PublicKey>, Failure> {
-    let place = reading::place_of(config, source);
-    let mut register = logs::logged_keys(config, &place, u64::MAX).await.map_err(Failure::log)?;
-    match log_copy::stored_register(config, &place).await {
-        Ok(stored) => register.add(stored.changes()),
-        Err(error) => tracing::warn!(%error, "using only the keys in the settings and the log"),
-    }
-    for (id, secret) in receipt::own_keys(config, source)? {
-        let PublicKey { x, .. } = key_ring::public_key_of(&secret).map_err(Failure::asked)?;
-        register.publish(Signs::Receipts, PublicKey { id, x });
-    }
-    Ok(register.verifying(Signs::Receipts))
 }

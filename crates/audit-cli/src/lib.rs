@@ -22,10 +22,10 @@ mod witness_key;
 use std::path::Path;
 use std::process::ExitCode;
 
-use clap::{Args, Subcommand};
+use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use usher_audit::history::History;
-use usher_audit::words::Clock;
+use usher_audit::words::{Clock, Language};
 use usher_backup::logs::Location;
 use usher_config::Config;
 use usher_events::ids::OpeningId;
@@ -49,7 +49,7 @@ pub enum AuditAct {
     Check(check::Options),
     /// Generate a single-page audit report: the guarantees, what happened, and the evidence.
     ///
-    /// Exit codes are the same as for `check`. The same log, position, language and time zone produce
+    /// Exit codes are the same as for `check`. The same records, evidence and options produce
     /// byte-identical output.
     Report(report::Options),
     /// Verify the log from its start, then follow new records until stopped.
@@ -103,6 +103,21 @@ impl OfOpening {
     pub fn before(log: Location, as_of: AsOf, opening: OpeningId) -> Self {
         let source = Source { log: Some(log), as_of: Some(as_of) };
         Self { source, opening, time_zone: Clock::default() }
+    }
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+enum Lang {
+    En,
+    Ko,
+}
+
+impl From<Lang> for Language {
+    fn from(lang: Lang) -> Self {
+        match lang {
+            Lang::En => Self::English,
+            Lang::Ko => Self::Korean,
+        }
     }
 }
 

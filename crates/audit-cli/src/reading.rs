@@ -1,6 +1,5 @@
 //! A log, read once from its beginning, with who waits told how far it is.
 
-use std::collections::BTreeMap;
 use std::io::IsTerminal;
 
 use indicatif::{ProgressBar, ProgressStyle};
@@ -54,6 +53,7 @@ pub(super) struct Opened {
     /// The log's partition count.
     pub(super) partitions: u32,
     pub(super) pass_over: Vec<(Partition, Offset)>,
+    only: Option<OpeningId>,
     /// Where the log ends, if it is an extract.
     extracted: Option<Trailer>,
     reading: Reading,
@@ -62,6 +62,16 @@ pub(super) struct Opened {
 impl Opened {
     /// The whole log, or the partition of one opening. An extract is read for its own opening.
     pub(super) fn new(config: &Config, source: &Source, only: Option<&OpeningId>) -> Result<Self, Failure> {
+        Self::within(config, source, only, None)
+    }
+
+    /// The same, limited to one partition if that is given.
+    pub(super) fn within(
+        config: &Config,
+        source: &Source,
+        only: Option<&OpeningId>,
+        within: Option<Partition>,
+    ) -> Result<Self, Failure> {
         let place = place_of(config, source);
         let origin = Origin::of(config, &place).map_err(Failure::log)?;
         let extract = origin.extract().map_err(Failure::log)?;
@@ -86,8 +96,8 @@ impl Opened {
                 (header.partitions, Some(&header.opening))
             }
         };
-        let is_meant =
-            |partition: &Partition| only.is_none_or(|only| partition_of(only, partitions) == *partition);
+        let within = only.map(|only| partition_of(only, partitions)).or(within);
+        let is_meant = |partition: &Partition| within.is_none_or(|within| within == *partition);
         let positions: Vec<_> = (0..partitions).filter(is_meant).map(|partition| (partition, 0)).collect();
         let mut reading = match extract {
             Some(extract) => Reading::Extract(Box::new(extract.into_source())),
@@ -95,8 +105,17 @@ impl Opened {
         };
         let mut judge = Judge::new(only.cloned(), pass_over.clone());
         judge.has_gaps = reading.source().has_gaps();
-        let extracted = extracted.map(|(_, trailer)| trailer);
-        Ok(Self { judge, place: place.to_string(), positions, partitions, pass_over, extracted, reading })
+        let (only, extracted) = (only.cloned(), extracted.map(|(_, trailer)| trailer));
+        Ok(Self {
+            judge,
+            place: place.to_string(),
+            positions,
+            partitions,
+            pass_over,
+            only,
+            extracted,
+            reading,
+        })
     }
 
     /// The records themselves, for a caller that does not judge them.
@@ -106,7 +125,7 @@ impl Opened {
 
     /// A receipt issued after an extract was made has a later position, if only because of other
     /// openings. The extract still proves it as long as it has every record that the receipt covers.
-    fn told(&mut self, mut head: Head) {
+    pub(super) fn told(&mut self, mut head: Head) {
         if let Some(trailer) = self.extracted.as_ref().filter(|trailer| head.seq <= trailer.seq) {
             head.position = head.position.min(trailer.end);
         }
@@ -128,6 +147,12 @@ impl Opened {
         let until = as_of.map_or(Offset::MAX, |as_of| as_of.position(partition));
         for stored in appended.records.iter().filter(|stored| stored.offset < until) {
             *position = stored.offset + 1;
+            let is_checked = |opening: &OpeningId| self.only.as_ref().is_none_or(|only| only == opening);
+            if self.pass_over.contains(&(partition, stored.offset))
+                && stored.record.key.as_ref().is_some_and(is_checked)
+            {
+                self.judge.evidence.excluded.push(format!("{partition}.{}", stored.offset));
+            }
             each(&self.judge.see(partition, stored).map_err(Failure::log)?);
         }
         Ok(true)
@@ -159,26 +184,12 @@ impl Opened {
     }
 }
 
-/// Reads and judges the log, or what it has of one opening.
+/// Reads and checks a log to its end, or to `--as-of`.
 pub(super) async fn read(
-    config: &Config,
+    mut opened: Opened,
     source: &Source,
-    only: Option<&OpeningId>,
-    each: impl FnMut(&Seen<'_>),
-) -> Result<Read, Failure> {
-    read_with(config, source, only, [], each).await
-}
-
-/// The same of a log that somebody was told of before.
-pub(super) async fn read_with(
-    config: &Config,
-    source: &Source,
-    only: Option<&OpeningId>,
-    told: impl IntoIterator<Item = Head>,
     mut each: impl FnMut(&Seen<'_>),
 ) -> Result<Read, Failure> {
-    let mut opened = Opened::new(config, source, only)?;
-    told.into_iter().for_each(|head| opened.told(head));
     let (waiting, mut told) = (Waiting::new(), 0);
     while opened.more(source.as_of.as_ref(), &mut each).await? {
         if opened.judge.records > told + TELL_EVERY {
@@ -211,27 +222,18 @@ pub(super) fn note(history: &mut History, seen: &Seen<'_>) {
     }
 }
 
-/// Notes what a record says in the history of its opening.
-pub(super) fn note_each(histories: &mut BTreeMap<OpeningId, History>, seen: &Seen<'_>) {
-    match seen {
-        Seen::Counted(counted) => {
-            if let Some(history) = histories.get_mut(counted.opening) {
-                history.see(counted);
-            }
-        }
-        Seen::Takeover => histories.values_mut().for_each(History::taken_over),
-        Seen::Void | Seen::Nothing => {}
-    }
-}
-
 /// What happened in one opening.
 pub(super) async fn history(config: &Config, of: &OfOpening) -> Result<(History, Read), Failure> {
-    let mut history = History::default();
-    let read = read(config, &of.source, Some(&of.opening), |seen| note(&mut history, seen)).await?;
+    let (mut history, opened) = (History::default(), Opened::new(config, &of.source, Some(&of.opening))?);
+    let read = read(opened, &of.source, |seen| note(&mut history, seen)).await?;
     if history.records == 0 {
-        return Err(Failure::Asked(format!("{} has no records of opening `{}`", read.place, of.opening)));
+        return Err(no_records(&read.place, &of.opening));
     }
     Ok((history, read))
+}
+
+pub(super) fn no_records(place: &str, opening: &OpeningId) -> Failure {
+    Failure::Asked(format!("{place} has no records of opening `{opening}`"))
 }
 
 /// A bar for who waits at a terminal.

@@ -11,7 +11,7 @@ use usher_backup::logs::Location;
 use usher_backup::{log_copy, logs};
 use usher_config::Config;
 use usher_events::event::Signs;
-use usher_http::key_ring;
+use usher_http::key_ring::{self, PublicKey};
 use usher_http::receipt::ReceiptKeys;
 use usher_runtime::key_rings;
 use usher_text::terminal;
@@ -41,8 +41,8 @@ pub(super) fn own_keys(config: &Config, source: &Source) -> Result<Vec<(String, 
     key_rings::ring_of(&config.receipt.keys, made).map_err(Failure::asked)
 }
 
-/// The keys in use, and the former ones in the key register.
-pub(super) async fn known_keys(config: &Config, source: &Source) -> Result<ReceiptKeys, Failure> {
+/// The public halves of the receipt keys in the settings, the key register and the data directory.
+pub(super) async fn public_keys(config: &Config, source: &Source) -> Result<Vec<PublicKey>, Failure> {
     let place = reading::place_of(config, source);
     let mut register = logs::logged_keys(config, &place, u64::MAX).await.map_err(Failure::log)?;
     match log_copy::stored_register(config, &place).await {
@@ -50,14 +50,21 @@ pub(super) async fn known_keys(config: &Config, source: &Source) -> Result<Recei
         // An auditor may have access to the log only.
         Err(error) => tracing::warn!(%error, "using only the keys in the settings and the log"),
     }
-    let mut own = own_keys(config, source)?;
-    own.retain(|(_, secret)| !key_ring::public_key_of(secret).is_ok_and(|key| register.has_removed(&key)));
-    let ring = key_rings::receipt_ring(config, own).map_err(Failure::asked)?;
-    ring.ring().retain(register.verifying(Signs::Receipts));
-    if ring.ring().is_empty() {
+    for (id, secret) in own_keys(config, source)? {
+        let PublicKey { x, .. } = key_ring::public_key_of(&secret).map_err(Failure::asked)?;
+        register.publish(Signs::Receipts, PublicKey { id, x });
+    }
+    Ok(register.verifying(Signs::Receipts))
+}
+
+/// The same as a key ring, which must not be empty.
+pub(super) async fn known_keys(config: &Config, source: &Source) -> Result<ReceiptKeys, Failure> {
+    let keys = ReceiptKeys::without_secrets(&config.pass.issuer);
+    keys.ring().retain(public_keys(config, source).await?);
+    if keys.ring().is_empty() {
         return Err(Failure::asked("no receipt keys are configured: pass the published ones with --keys"));
     }
-    Ok(ring)
+    Ok(keys)
 }
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {

@@ -3,23 +3,22 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use clap::{Args, ValueEnum};
+use clap::Args;
+use usher_audit::history::History;
+use usher_audit::judge::Seen;
+use usher_audit::referee::Rule;
 use usher_audit::report::Report;
-use usher_audit::words::Language;
 use usher_config::Config;
+use usher_text::terminal;
 
-use super::{BROKEN, Failure, OfOpening, reading};
-
-#[derive(Debug, Clone, Copy, ValueEnum)]
-enum Lang {
-    En,
-    Ko,
-}
+use super::{BROKEN, Failure, Lang, OfOpening, evidence, reading};
 
 #[derive(Debug, Args)]
 pub struct Options {
     #[command(flatten)]
     of: OfOpening,
+    #[command(flatten)]
+    evidence: evidence::Options,
     /// Write the HTML report to this file.
     #[arg(long, value_name = "FILE", required_unless_present = "json")]
     html: Option<PathBuf>,
@@ -35,15 +34,27 @@ pub struct Options {
 }
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
-    let (history, read) = reading::history(config, &options.of).await?;
+    let (OfOpening { source, opening, .. }, mut history) = (&options.of, History::default());
+    let note = |seen: &Seen<'_>| reading::note(&mut history, seen);
+    let (read, compared) = evidence::read(config, source, Some(opening), &options.evidence, note).await?;
+    if history.records == 0 {
+        return Err(reading::no_records(&read.place, opening));
+    }
+    // The report shows a log that differs from the evidence, but must not cite evidence that is itself invalid.
+    let is_changed = read.judge.referee.broken_of(Rule::Unchanged) > 0;
+    let checkpoints = compared.published.iter().flat_map(|it| &it.differences);
+    let receipts = compared.receipts.iter().filter(|_| !is_changed).flat_map(|it| &it.differences);
+    if let Some(difference) = checkpoints.chain(receipts).next() {
+        terminal::fail(&format!(
+            "no report was written: {difference}. `usher audit check` lists all differences"
+        ));
+        return Ok(BROKEN.into());
+    }
     let report = Report {
         history: &history,
         judge: &read.judge,
         clock: &options.of.time_zone,
-        language: match options.lang {
-            Lang::En => Language::English,
-            Lang::Ko => Language::Korean,
-        },
+        language: options.lang.into(),
         version: env!("CARGO_PKG_VERSION"),
     };
     let redacted = options.omit_reasons.then(|| report.without_reasons());

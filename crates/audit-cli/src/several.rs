@@ -3,17 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use clap::Args;
-use usher_audit::judge::{Judge, Seen};
+use usher_audit::judge::Seen;
 use usher_audit::tables::Recorded;
 use usher_audit::words::Clock;
-use usher_backup::logs::{Origin, Reading};
 use usher_config::Config;
 use usher_events::ids::OpeningId;
-use usher_log::Partition;
 use usher_log::partition::partition_of;
-use usher_log::record::Offset;
 
-use super::{Failure, OfOpening, Source, reading};
+use super::reading::{self, Opened};
+use super::{Failure, OfOpening, Source};
 
 /// The openings to read, and the time zone of the output.
 #[derive(Debug, Args)]
@@ -45,9 +43,11 @@ impl OfOpenings {
         config: &Config,
         mut each: impl FnMut(&Recorded) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
-        let place = reading::place_of(config, &self.source);
-        let origin = Origin::of(config, &place).map_err(Failure::log)?;
-        let partitions = origin.partitions(config).map_err(Failure::log)?;
+        let first = Opened::new(config, &self.source, None)?;
+        let (place, partitions) = (first.place.clone(), first.partitions);
+        // An extract has only one.
+        let available = Vec::from_iter(first.positions.iter().map(|(partition, _)| *partition));
+        drop(first);
         let mut is_empty = true;
         for partition in 0..partitions {
             let named: BTreeSet<&OpeningId> =
@@ -60,47 +60,18 @@ impl OfOpenings {
                     found.entry(counted.opening.clone()).or_default().see(counted);
                 }
             };
-            match named.len() {
-                0 if !self.all => continue,
-                // The records of other openings need not be decoded.
-                1 => drop(reading::read(config, &self.source, named.first().copied(), note).await?),
-                _ => self.read_partition(config, &origin, partition, note).await?,
+            if !named.is_empty() || self.all && available.contains(&partition) {
+                // With one opening, the records of others need not be decoded.
+                let only = named.first().copied().filter(|_| named.len() == 1);
+                let opened = Opened::within(config, &self.source, only, Some(partition))?;
+                reading::read(opened, &self.source, note).await?;
             }
             if let Some(missing) = named.into_iter().find(|id| !found.contains_key(id)) {
-                return Err(Failure::Asked(format!("{place} has no records of opening `{missing}`")));
+                return Err(reading::no_records(&place, missing));
             }
             is_empty &= found.is_empty();
             found.into_values().try_for_each(|opening| each(&opening))?;
         }
         if is_empty { Err(Failure::Asked(format!("{place} has no openings"))) } else { Ok(()) }
-    }
-
-    async fn read_partition(
-        &self,
-        config: &Config,
-        origin: &Origin,
-        partition: Partition,
-        mut note: impl FnMut(&Seen<'_>),
-    ) -> Result<(), Failure> {
-        let as_of = self.source.as_of.as_ref();
-        let until = as_of.map_or(Offset::MAX, |as_of| as_of.position(partition));
-        let mut reading = Reading::of(origin, [(partition, 0)]).map_err(Failure::log)?;
-        let pass_over = config.writer.pass_over.iter().map(|place| (place.partition, place.offset)).collect();
-        let (mut judge, mut end) = (Judge::new(None, pass_over), 0);
-        judge.has_gaps = reading.source().has_gaps();
-        while end < until
-            && let Some(appended) = reading.source().more().await.map_err(Failure::log)?
-        {
-            // A file has the records of all partitions.
-            let records = appended.records.iter().filter(|_| appended.partition == partition);
-            for stored in records.filter(|stored| stored.offset < until) {
-                end = stored.offset + 1;
-                note(&judge.see(partition, stored).map_err(Failure::log)?);
-            }
-        }
-        // Kafka may have a record of its own after the last one.
-        as_of.filter(|_| end + 1 < until).map_or(Ok(()), |as_of| {
-            Err(Failure::Log(format!("the log ends at {partition}.{end}, before --as-of {as_of}")))
-        })
     }
 }

@@ -146,7 +146,7 @@ impl<'a> Followed<'a> {
         };
         let file = file.and_then(|file| Some((file.metadata().ok()?.ino(), file)));
         let mut opened = Opened::new(config, source, None)?;
-        heads.for_each(|head| opened.judge.told(head));
+        heads.for_each(|head| opened.told(head));
         Ok(Self { config, source, opened, file, idle_reads: 0, known: BTreeMap::new(), was_broken: false })
     }
 

@@ -2,20 +2,13 @@
 
 use std::process::ExitCode;
 
-use clap::{Args, ValueEnum};
+use clap::Args;
 use usher_audit::why::Explainer;
-use usher_audit::words::Language;
 use usher_config::Config;
 use usher_events::ids::Ticket;
 use usher_text::terminal;
 
-use super::{Failure, OfOpening, reading};
-
-#[derive(Debug, Clone, Copy, ValueEnum)]
-enum Lang {
-    En,
-    Ko,
-}
+use super::{Failure, Lang, OfOpening, reading};
 
 #[derive(Debug, Args)]
 pub struct Options {
@@ -48,10 +41,7 @@ struct What {
 
 pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, Failure> {
     let Options { of, what, at, lang } = options;
-    let language = match lang {
-        Lang::En => Language::English,
-        Lang::Ko => Language::Korean,
-    };
+    let language = lang.into();
     let (history, _) = reading::history(config, &of).await?;
     let clock = &of.time_zone;
     let at = at.map(|at| clock.read(&at, history.began_at())).transpose().map_err(Failure::Asked)?;

@@ -13,4 +13,6 @@ pub struct Evidence {
     pub receipts: usize,
     /// How many of the opening's first records the checkpoints and receipts cover.
     pub records: u64,
+    /// Positions of records that were not checked, because the organiser excluded them (`writer.pass_over`).
+    pub excluded: Vec<String>,
 }

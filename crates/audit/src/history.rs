@@ -144,7 +144,7 @@ pub struct History {
     pub(crate) visits_ended_by: HashMap<Offset, Box<str>>,
     limits_sources: bool,
     changes: stock::Changes,
-    takeover: Option<outages::Takeover>,
+    is_taken_over: bool,
     hold_log: Vec<HoldRecord>,
     /// The first place of each person with a claim.
     subjects: HashMap<Hash, u32>,
@@ -165,8 +165,8 @@ impl History {
             (self.opening, self.partition) = (Some(counted.opening.clone()), counted.partition);
             self.first = (when, headers.chain);
         }
-        if let Some(takeover) = self.takeover.take() {
-            self.note_outage(takeover, event);
+        if std::mem::take(&mut self.is_taken_over) {
+            self.note_outage(event);
         }
         self.records += 1;
         self.last = (when, headers.chain);

@@ -123,6 +123,7 @@ evidence = the log was compared with { $checkpoints } and { $receipts }, which c
     [0] No witness signature was verified.
    *[other] Cosigned by: { $names }.
 }
+notice-excluded = The organiser excluded records from this audit, so they were not checked. Ask why. Positions: { $positions }.
 notice-omitted = Reasons and messages typed by staff are omitted from this report, as are the details of any violation, because they can contain names.
 
 ## Checks

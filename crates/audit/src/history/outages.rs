@@ -1,33 +1,21 @@
 //! Which changes of writer could have affected somebody, and for how long at most.
 
 use usher_events::event::{Event, TicketState};
-use usher_events::time::Timestamp;
 
 use super::{History, Hold};
 
 /// Timers fire a little late on a healthy writer too.
 const LATE_MS: i64 = 1_000;
 
-/// A change of writer since the opening's last event.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Takeover {
-    at: Option<Timestamp>,
-}
-
 impl History {
-    /// A new writer took over. Without its time, an outage lasts until the opening's next event.
+    /// A new writer took over.
     pub fn taken_over(&mut self) {
-        self.takeover = (self.records > 0).then_some(Takeover { at: None });
-    }
-
-    /// A new writer took over at this time.
-    pub fn taken_over_at(&mut self, at: Timestamp) {
-        self.takeover = (self.records > 0).then_some(Takeover { at: Some(at) });
+        self.is_taken_over = self.records > 0;
     }
 
     /// Must be called before `next`, the first event after a takeover, is applied.
-    pub(super) fn note_outage(&mut self, takeover: Takeover, next: &Event) {
-        let (last, to) = (self.last.0.at, takeover.at.unwrap_or(next.at()));
+    pub(super) fn note_outage(&mut self, next: &Event) {
+        let (last, to) = (self.last.0.at, next.at());
         let from = if matches!(next, Event::LobbyClosed(_)) {
             // Until the opening time, the lobby had nothing to wait for.
             let due = self.opened_at().max(last);

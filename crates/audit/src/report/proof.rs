@@ -27,6 +27,7 @@ impl Page<'_> {
                 "usher audit report --log " (opening) ".usher --opening " (opening) " --as-of " (as_of)
                 " --lang " (t!(self, "language")) " --time-zone " (self.clock.name())
                 @if evidence.checkpoints > 0 { " --published DIR" }
+                @for _ in &evidence.witnesses { " --witness-key KEY" }
                 @if evidence.receipts > 0 { " --receipts FILE" }
                 @if *reasons_omitted { " --omit-reasons" }
                 " --html audit.html"

@@ -28,6 +28,8 @@ impl Page<'_> {
                     p.notice { b { (t!(self, "notice-draw")) } " " (t!(self, warning)) }
                 }
                 p.notice { b { (t!(self, "notice-evidence")) } " " (self.evidence()) }
+                @let excluded = &self.figures.evidence.excluded;
+                @if !excluded.is_empty() { p.notice { b { (t!(self, "notice-excluded", positions = excluded.join(", "))) } } }
                 @if self.figures.reasons_omitted { p.notice { (t!(self, "notice-omitted")) } }
                 (self.benefit_summary())
             }

@@ -74,7 +74,9 @@ impl People {
         let mut holds: Vec<Vec<HoldOutcome<'_>>> = vec![Vec::new(); history.visitors.len()];
         for ((hold, end), paid) in history.sales.holds.iter().zip(ends).zip(paid) {
             if let Some(visitor) = hold.visitor {
-                holds[visitor as usize].push((hold, end, paid));
+                let is_slow =
+                    hold.paid_since.is_some() && history.hold_records(hold).any(|it| it.pay_by().is_some());
+                holds[visitor as usize].push((hold, end, paid, is_slow));
             }
         }
         let stock = history.stock(None);
@@ -136,8 +138,8 @@ impl People {
     }
 }
 
-/// A hold, how it ended, and when it was paid for.
-type HoldOutcome<'a> = (&'a Hold, Option<(Moment, End)>, Option<Moment>);
+/// A hold, how it ended, when it was paid for, and whether by a slow payment.
+type HoldOutcome<'a> = (&'a Hold, Option<(Moment, End)>, Option<Moment>, bool);
 
 /// The visit after the first call, or after the second if that was missed; if
 /// all of it is in the log.
@@ -161,7 +163,7 @@ fn visit(steps: &[Step], holds: &[HoldOutcome<'_>]) -> Option<Visit> {
 fn came(steps: &[Step], holds: &[HoldOutcome<'_>], called: Step, next: Step) -> Option<Visit> {
     let over = steps.iter().find(|step| step.when > next.when && step.how != How::Entered)?.when.at;
     let (mut last, mut held) = (next.when.at, Vec::new());
-    for (hold, end, paid) in holds {
+    for (hold, end, paid, is_slow) in holds {
         let (ended, end) = (*end)?;
         let began = hold.began();
         if began < next.when || began.at > over {
@@ -176,7 +178,7 @@ fn came(steps: &[Step], holds: &[HoldOutcome<'_>], called: Step, next: Step) -> 
             extensions: hold.extensions,
             // A hold whose payment has started is extended automatically.
             extends: hold.extensions > 0 || hold.paid_since.is_some(),
-            is_slow: false,
+            is_slow: *is_slow,
         });
         last = ended.at;
     }

@@ -327,8 +327,8 @@ fn a_takeover_is_an_outage_only_while_somebody_could_be_affected() {
         let seconds = |at: usher_events::time::Timestamp| at.ms_since(OPENS) / 1_000;
         Vec::from_iter(history(&house.log).outages.iter().map(|(from, to)| (seconds(*from), seconds(*to))))
     };
-    assert_eq!(outages(&mut Scene::new().house, 20), [(10, 20)], "while choosing");
-    assert_eq!(outages(&mut Scene::new().ask(staff(), Command::Close).house, 20), [(10, 20)], "while paying");
+    assert_eq!(outages(&mut Scene::new().house, 20), [(10, 25)], "while choosing");
+    assert_eq!(outages(&mut Scene::new().ask(staff(), Command::Close).house, 20), [(10, 25)], "while paying");
     for stop in [Command::Close, Command::Pause] {
         let mut scene = Scene::new();
         scene.start_payment(Some(86_400));

@@ -34,7 +34,7 @@ fn history(log: &[StoredRecord]) -> History {
     for stored in log {
         match judge.see(0, stored).unwrap() {
             Seen::Counted(counted) => history.see(&counted),
-            Seen::Takeover => history.taken_over_at(stored.record.event().unwrap().at()),
+            Seen::Takeover => history.taken_over(),
             Seen::Void | Seen::Nothing => {}
         }
     }

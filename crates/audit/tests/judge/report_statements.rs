@@ -219,8 +219,13 @@ fn the_verdict_is_qualified_by_the_state_of_the_opening_its_draw_and_the_evidenc
 
     let log = crate::small::played().log;
     let mut judge = judged(&log).unwrap();
-    judge.evidence =
-        Evidence { checkpoints: 2, witnesses: vec!["witness.example".to_owned()], receipts: 1, records: 30 };
+    judge.evidence = Evidence {
+        checkpoints: 2,
+        witnesses: vec!["witness.example".to_owned()],
+        receipts: 1,
+        records: 30,
+        excluded: vec!["0.7".to_owned()],
+    };
     with_report(&log, &judge, Language::English, |report| {
         let page = report.html();
         says(
@@ -228,6 +233,7 @@ fn the_verdict_is_qualified_by_the_state_of_the_opening_its_draw_and_the_evidenc
             &[
                 WARNING,
                 "2 signed checkpoints and 1 receipt, which cover the first 30 of its 41 records. Cosigned by: witness.example.",
+                "so they were not checked. Ask why. Positions: 0.7.",
             ],
         );
         says(

@@ -119,8 +119,10 @@ impl Extraction {
             self.put_record(stored, record);
         } else if verdict == Verdict::Takeover {
             let event = record.event().map_err(|error| WriteError::Takeover(offset, error))?;
-            // The audit needs only the time. The writer's address is internal to the deployment.
-            let (address, version, partitions) = (String::new(), String::new(), self.header.partitions);
+            // The rules depend on the writer's version, but its address is internal to the deployment.
+            let version =
+                if let Event::WriterClaimed(claim) = &*event { &claim.version } else { "" }.to_owned();
+            let (address, partitions) = (String::new(), self.header.partitions);
             let takeover = WriterClaimed { at: event.at(), address, version, partitions };
             self.put_record(stored, &Record::of_writer(record.stamp(), &Event::WriterClaimed(takeover))?);
         } else {
