@@ -1,5 +1,7 @@
 //! The pages of `web/`, compiled in: no build step, nothing from elsewhere.
 
+mod bundle;
+
 use std::borrow::Cow;
 use std::sync::{Arc, LazyLock};
 
@@ -72,10 +74,26 @@ static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
     FOLDERS.iter().flat_map(|(folder, dir)| dir.files().filter_map(|file| embedded(folder, file))).collect()
 });
 
+/// The scripts that visitors' pages start with or import on demand.
+const ENTRIES: [&str; 3] = ["openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
+
+/// Each entry with its imports. Under `/web/v-{hash}/` a bundle replaces its entry, so a release without bundles
+/// answers the same URL with a script that works too.
+static BUNDLES: LazyLock<Vec<File>> = LazyLock::new(|| {
+    let bundled = |entry| match bundle::bundle(entry, &|name| File::find(name).map(|file| &*file.text)) {
+        Ok(text) => Some(File::new(entry, SCRIPT, text)),
+        Err(error) => {
+            tracing::warn!(entry, %error, "failed to bundle a script; browsers will load each module separately");
+            None
+        }
+    };
+    ENTRIES.into_iter().filter_map(bundled).collect()
+});
+
 /// A hash of all files. Visitors' pages load them from `/web/v-{hash}/`, which relative imports inherit.
 static VERSION: LazyLock<String> = LazyLock::new(|| {
-    let all: Vec<u8> =
-        FILES.iter().flat_map(|file| [file.name.as_bytes(), file.etag.as_bytes()].concat()).collect();
+    let files = FILES.iter().chain(BUNDLES.iter());
+    let all: Vec<u8> = files.flat_map(|file| [file.name.as_bytes(), file.etag.as_bytes()].concat()).collect();
     let hash = etag::of(&all);
     let hash = hash.as_bytes().iter().copied().map(char::from).filter(char::is_ascii_alphanumeric);
     format!("v-{}", hash.take(16).collect::<String>())
@@ -134,10 +152,11 @@ fn modules(page: &str) -> Vec<&'static str> {
 fn filled(name: &'static str, settings: &Pages) -> File {
     let mut text = File::find(name).map(|file| file.text.to_string()).unwrap_or_default();
     let link = |name: &str| html! { link rel="modulepreload" href={ "/web/" (name) }; "\n" }.into_string();
-    text = text
-        .replace("</head>", &format!("{}</head>", modules(&text).into_iter().map(link).collect::<String>()));
     // The door's service worker stores the console's files under their plain names.
-    if name != CONSOLE {
+    if name == CONSOLE {
+        let links: String = modules(&text).into_iter().map(link).collect();
+        text = text.replace("</head>", &format!("{links}</head>"));
+    } else {
         text = text.replace("=\"/web/", &format!("=\"/web/{}/", *VERSION));
     }
     for (name, value) in [
@@ -193,7 +212,8 @@ pub(crate) fn router(settings: &Pages) -> Router {
 fn send(path: &str, headers: &HeaderMap) -> Response {
     let (version, name) =
         path.split_once('/').filter(|(first, _)| first.starts_with("v-")).unwrap_or(("", path));
-    let Some(file) = File::find(name) else {
+    let bundle = BUNDLES.iter().find(|bundle| !version.is_empty() && bundle.name == name);
+    let Some(file) = bundle.or_else(|| File::find(name)) else {
         return Problem::not_found("there is no such page").into_response();
     };
     let mut response = send_file(file, headers);
@@ -366,14 +386,17 @@ mod tests {
     }
 
     #[test]
-    fn a_page_names_every_script_that_it_will_ask_for() {
-        let page = filled("waiting-room/waiting-room.html", &Pages::default()).text;
-        let preload = format!("<link rel=\"modulepreload\" href=\"/web/{}/", *VERSION);
-        let named: Vec<_> = quoted(&page, &preload).collect();
-        assert!(
-            named.contains(&"waiting-room/waiting-room.js") && named.contains(&"seats/cells.js"),
-            "{named:?}"
-        );
+    fn every_entry_can_be_bundled() {
+        for entry in ENTRIES {
+            bundle::bundle(entry, &|name| File::find(name).map(|file| &*file.text)).unwrap();
+        }
+    }
+
+    #[test]
+    fn the_console_names_every_script_that_it_will_ask_for() {
+        let page = filled(CONSOLE, &Pages::default()).text;
+        let named: Vec<_> = quoted(&page, "<link rel=\"modulepreload\" href=\"/web/").collect();
+        assert!(named.contains(&"console/console.js") && named.contains(&"shared/language.js"), "{named:?}");
         for name in &named {
             for part in imported(File::find(name).unwrap()) {
                 assert!(named.contains(&part.as_str()), "{name} needs {part}");

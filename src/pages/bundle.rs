@@ -1,0 +1,180 @@
+//! Joins an ES module and everything it imports into one module, so that a page loads one script.
+//!
+//! Each module becomes a block, in the order in which a browser would run them. This is not a JavaScript parser. It
+//! reads lines that start with `import` or `export`, and refuses all but these forms:
+//!
+//! ```js
+//! import { a, b as c } from "./file.js";
+//! import * as all from "../folder/file.js";
+//! export { a, b };
+//! export const a = ...      // one name; also `class`, `function` and `async function`
+//! ```
+
+use std::fmt;
+
+/// Why a module cannot be bundled.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Error {
+    Missing { module: String },
+    Cycle { module: String },
+    Unsupported { module: String, line: String },
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Missing { module } => write!(f, "{module} is imported, but is not in web/"),
+            Self::Cycle { module } => write!(f, "{module} imports itself indirectly; break the cycle"),
+            Self::Unsupported { module, line } => {
+                write!(f, "{module}: rewrite `{line}` in a form that src/pages/bundle.rs lists")
+            }
+        }
+    }
+}
+
+impl std::error::Error for Error {}
+
+/// A module with the same exports as `entry` and no static imports. Modules are named `folder/file.js`.
+pub(super) fn bundle<'a>(entry: &str, source: &dyn Fn(&str) -> Option<&'a str>) -> Result<String, Error> {
+    let text = "const $modules = {};\n".to_owned();
+    let mut bundle = Bundle { source, text, importers: Vec::new(), added: Vec::new() };
+    let exports = bundle.add(entry)?;
+    // Aliases keep these names out of the scope of the other modules.
+    let each = |form: fn(&str) -> String| exports.iter().copied().map(form).collect::<String>();
+    let (locals, aliases) =
+        (each(|name| format!("{name}: ${name}, ")), each(|name| format!("${name} as {name}, ")));
+    Ok(format!("{}const {{ {locals}}} = $modules[\"{entry}\"];\nexport {{ {aliases}}};\n", bundle.text))
+}
+
+struct Bundle<'s, 'a> {
+    source: &'s dyn Fn(&str) -> Option<&'a str>,
+    text: String,
+    /// The chain of imports that led to the current module.
+    importers: Vec<String>,
+    added: Vec<String>,
+}
+
+impl<'a> Bundle<'_, 'a> {
+    /// Appends `module` after its imports, and returns the names that it exports.
+    fn add(&mut self, module: &str) -> Result<Vec<&'a str>, Error> {
+        if self.importers.iter().any(|importer| importer == module) {
+            return Err(Error::Cycle { module: module.to_owned() });
+        }
+        let source = (self.source)(module).ok_or_else(|| Error::Missing { module: module.to_owned() })?;
+        let folder = module.split('/').next().unwrap_or_default();
+        let (mut block, mut exports) = (vec![format!("{{ // {module}")], Vec::new());
+        self.importers.push(module.to_owned());
+        for line in source.lines() {
+            let unsupported = || Error::Unsupported { module: module.to_owned(), line: line.to_owned() };
+            // Both would mean something else in a block of a shared file.
+            if line.starts_with("var ") || line.contains("import.meta") {
+                return Err(unsupported());
+            }
+            if let Some(rest) = line.strip_prefix("import ") {
+                let (pattern, imported) = import(rest, folder).ok_or_else(unsupported)?;
+                if !self.added.contains(&imported) {
+                    self.add(&imported)?;
+                }
+                block.push(format!("const {pattern} = $modules[\"{imported}\"];"));
+            } else if let Some(rest) = line.strip_prefix("export ") {
+                let (names, declaration) = export(rest).ok_or_else(unsupported)?;
+                exports.extend(names);
+                block.push(declaration.to_owned());
+            } else {
+                block.push(line.to_owned());
+            }
+        }
+        self.added.extend(self.importers.pop());
+        block.push(format!("$modules[\"{module}\"] = {{ {} }};\n}}\n", exports.join(", ")));
+        // Dynamic imports are now relative to the entry's folder.
+        self.text += &block.join("\n").replace("import(\"./", &format!("import(\"../{folder}/"));
+        Ok(exports)
+    }
+}
+
+/// The binding pattern of an import, and the module that it names.
+fn import(statement: &str, folder: &str) -> Option<(String, String)> {
+    let (bindings, path) = statement.strip_suffix("\";")?.split_once(" from \"")?;
+    let pattern = match bindings.strip_prefix("* as ") {
+        Some(name) => name.to_owned(),
+        None => bindings.starts_with('{').then(|| bindings.replace(" as ", ": "))?,
+    };
+    match path.split_once('/')? {
+        (".", file) => Some((pattern, format!("{folder}/{file}"))),
+        ("..", module) => Some((pattern, module.to_owned())),
+        _ => None,
+    }
+}
+
+/// The names of an export, and the declaration that remains of it.
+fn export(statement: &str) -> Option<(Vec<&str>, &str)> {
+    let is_in_name = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '$');
+    let (names, declaration) = if let Some(list) = statement.strip_prefix('{') {
+        (list.strip_suffix("};")?.split(',').map(str::trim).collect(), "")
+    } else {
+        let keywords = ["const ", "class ", "function ", "async function "];
+        let declared = keywords.iter().find_map(|keyword| statement.strip_prefix(keyword))?;
+        (vec![declared.split(|letter| !is_in_name(letter)).next()?], statement)
+    };
+    names.iter().all(|name| !name.is_empty() && name.chars().all(is_in_name)).then_some((names, declaration))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn bundled(entry: &'static str) -> Result<String, Error> {
+        bundle("a/entry.js", &|name| match name {
+            "a/entry.js" => Some(entry),
+            "a/one.js" => Some("import * as two from \"../b/two.js\";\nconst x = two.later;\nexport { x };"),
+            "b/two.js" => Some("export const later = () => import(\"./lazy.js\");"),
+            _ => None,
+        })
+    }
+
+    #[test]
+    fn each_module_comes_once_and_after_its_imports_and_the_entry_keeps_its_exports() {
+        let entry =
+            "import { x as y } from \"./one.js\";\nimport { later } from \"../b/two.js\";\nexport class Z {}";
+        let expected = r#"const $modules = {};
+{ // b/two.js
+const later = () => import("../b/lazy.js");
+$modules["b/two.js"] = { later };
+}
+{ // a/one.js
+const two = $modules["b/two.js"];
+const x = two.later;
+
+$modules["a/one.js"] = { x };
+}
+{ // a/entry.js
+const { x: y } = $modules["a/one.js"];
+const { later } = $modules["b/two.js"];
+class Z {}
+$modules["a/entry.js"] = { Z };
+}
+const { Z: $Z, } = $modules["a/entry.js"];
+export { $Z as Z, };
+"#;
+        assert_eq!(bundled(entry).unwrap(), expected);
+    }
+
+    #[test]
+    fn what_would_change_its_meaning_is_refused() {
+        for line in [
+            "import one from \"./one.js\";",
+            "import {",
+            "export let x = 1;",
+            "export default 1;",
+            "export const { x } = y;",
+            "export { x as y };",
+            "export { x } from \"./one.js\";",
+            "var x;",
+            "const url = import.meta.url;",
+        ] {
+            assert!(matches!(bundled(line), Err(Error::Unsupported { .. })), "{line}");
+        }
+        assert!(matches!(bundled("import { x } from \"./entry.js\";"), Err(Error::Cycle { .. })));
+        assert!(matches!(bundled("import { x } from \"./none.js\";"), Err(Error::Missing { .. })));
+    }
+}
