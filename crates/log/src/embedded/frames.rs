@@ -85,6 +85,17 @@ impl Frames {
     /// The next append; none when there is no more now. What is written
     /// meanwhile comes with a later call.
     pub fn next_append(&mut self) -> Result<Option<Appended>, FramesError> {
+        match self.look() {
+            // A writer that stops or starts removes the space that was preallocated.
+            Err(FramesError::Io(error)) if error.kind() == io::ErrorKind::UnexpectedEof => {
+                self.window.renew()?;
+                self.look()
+            }
+            other => other,
+        }
+    }
+
+    fn look(&mut self) -> Result<Option<Appended>, FramesError> {
         if let Some(appended) = self.take()? {
             return Ok(Some(appended));
         }

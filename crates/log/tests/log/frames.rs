@@ -35,6 +35,27 @@ async fn whoever_only_reads_sees_what_was_written_and_what_is_written_meanwhile(
     assert_eq!(offsets(&all(&mut frames)), [3]);
 }
 
+#[tokio::test]
+async fn a_reader_goes_on_when_the_writer_removes_the_unused_end_of_the_file() {
+    let dir = tempfile::tempdir().unwrap();
+    let (path, mut sink) = (dir.path().join("log.usher"), Sink::new());
+    let log = EmbeddedLog::open(&path, 1).unwrap();
+    // More than a reader takes in at once.
+    let mut records = burst(1, 0..4);
+    records.iter_mut().for_each(|record| record.value = vec![b' '; 400_000].into());
+    for record in records {
+        log.append(0, vec![record], &sink.sink);
+        sink.take(1).await;
+    }
+    let copy = dir.path().join("copy.usher");
+    let mut bytes = std::fs::read(&path).unwrap();
+    bytes.resize(4_000_000, 0);
+    std::fs::write(&copy, bytes).unwrap();
+    let mut frames = Frames::open(&copy).unwrap();
+    std::fs::File::options().write(true).open(&copy).unwrap().set_len(1_700_000).unwrap();
+    assert_eq!(offsets(&all(&mut frames)), [0, 1, 2, 3]);
+}
+
 /// Copied from its beginning to its end while it was written: a later part is
 /// there, and an earlier one is not.
 #[tokio::test]
