@@ -222,11 +222,12 @@ SELECT refunds.opening,
        nullif(encode(held.ticket, 'hex'), repeat('0', 64)) AS ticket,
        booked.booking,
        refunds.booking || '.' || refunds.seats_left AS refund,
-       coalesce(refunds.reason, CASE WHEN (
+       -- The log says too-late also for a payment for a cancelled showing.
+       CASE WHEN coalesce(refunds.reason, 'too-late') = 'too-late' AND (
            SELECT body ? 'cancelled' FROM analytics.changes
            WHERE opening = refunds.opening AND body ->> 'showing' = held.showing AND at_offset < refunds.at_offset
            ORDER BY at_offset DESC LIMIT 1
-       ) THEN 'showing-cancelled' ELSE 'cancelled' END) AS reason,
+       ) THEN 'showing-cancelled' ELSE coalesce(refunds.reason, 'cancelled') END AS reason,
        owed.currency,
        CASE WHEN owed.currency IS NOT NULL THEN owed.amount END AS amount,
        analytics.moment(refunds.at) AS due_at,

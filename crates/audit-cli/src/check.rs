@@ -107,6 +107,9 @@ pub(super) async fn run(config: &Config, options: Options) -> Result<ExitCode, F
     {
         return Err(reading::no_records(&read.place, opening));
     }
+    if let Some(as_of) = source.as_of.as_ref().filter(|_| openings == 0) {
+        return Err(Failure::Asked(format!("{} has no opening before --as-of {as_of}", read.place)));
+    }
     let duplicates = read.judge.referee.duplicates();
     let found = Findings {
         held: read.judge.referee.broken() == 0

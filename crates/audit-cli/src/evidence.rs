@@ -183,7 +183,8 @@ pub(super) async fn read(
         checkpoints: published.map_or(0, |it| it.checkpoints),
         witnesses: published.iter().flat_map(|it| it.witnesses.iter().cloned()).collect(),
         receipts: compared.receipts.as_ref().map_or(0, |it| it.receipts),
-        records: covered.values().sum(),
+        // Evidence can reach beyond the end of a truncated log.
+        records: read.judge.heads().filter_map(|head| Some(head.seq.min(*covered.get(&head.opening)?))).sum(),
         ..read.judge.evidence
     };
     Ok((read, compared))

@@ -10,6 +10,7 @@ macro_rules! t {
 
 mod benefit_tables;
 mod benefits;
+mod changed_rules;
 mod checks;
 mod drawing;
 mod figures;

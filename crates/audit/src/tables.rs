@@ -127,7 +127,7 @@ impl Recorded {
     /// Takes note of the opening's next event.
     pub fn see(&mut self, counted: &Counted<'_>) {
         self.history.see(counted);
-        self.notes.see(self.history.last.0, &counted.event, &self.history.halls);
+        self.notes.see(self.history.last.0, &counted.event, &self.history);
     }
 
     /// The opening's history.

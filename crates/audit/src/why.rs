@@ -44,7 +44,7 @@ pub enum Unknown {
     Ticket(Ticket),
     /// The name, and an example of a valid one.
     Seat(String, String),
-    /// The name, and the seats that it matches.
+    /// The name, and the seats or booking ids that it matches.
     Ambiguous(String, String),
     Booking(String),
 }
@@ -55,7 +55,7 @@ impl Unknown {
         match self.clone() {
             Self::Ticket(ticket) => say!(language, "why-unknown-ticket", ticket = ticket.to_string()),
             Self::Seat(name, example) => say!(language, "why-unknown-seat", name = name, example = example),
-            Self::Ambiguous(name, seats) => say!(language, "why-ambiguous-seat", name = name, seats = seats),
+            Self::Ambiguous(name, list) => say!(language, "why-ambiguous", name = name, list = list),
             Self::Booking(name) => say!(language, "why-unknown-booking", name = name),
         }
     }

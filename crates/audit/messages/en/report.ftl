@@ -202,7 +202,7 @@ limit-tail-why = Later records could have been cut off. Records that no checkpoi
 ## Who benefited from staff actions
 
 benefits-question = Who benefited from staff actions?
-benefits-none = The log shows no staff booking, release of seats, move, booking under a temporary rule, removal, manual admission or exemption.
+benefits-none = The log shows no staff booking, release or reassignment of seats, move, booking under a changed rule or price, removal, manual admission or exemption.
 benefits-answer = Staff actions could have favoured somebody in { $cases }.
 benefits-text = Staff are allowed to do all of this, and often have good reasons. The log shows what happened, not the intent. Visitors are identified by their queue number.
 benefit-staff-booking = Seats booked by staff
@@ -211,10 +211,10 @@ benefit-release = Seats blocked, then released
 benefit-release-note = Blocked seats, house seats and seats held by staff that went on sale, and who took them next. The fastest come first.
 benefit-move = Bookings moved to other seats
 benefit-move-note = Staff or the shop chose the new seats.
-benefit-temporary-rule = Bookings under a temporary rule
-benefit-temporary-rule-note = Staff changed a setting, and it changed again later. These visitors joined, entered, held or booked in between, whether or not the change helped them. The briefest rules come first. Changes to the capacity, admission rate or queue size do not count.
+benefit-temporary-rule = Bookings under a temporary rule or price
+benefit-temporary-rule-note = A setting or price differed from that at opening time, for a while or until the end. These visitors joined, entered, held or booked meanwhile, whether or not the change helped them. The briefest changes come first. Changes to the capacity, admission rate or queue size do not count.
 benefit-reassignment = Seats taken back, then taken by others
-benefit-reassignment-note = An operator cancelled a booking or removed the visitor who held the seats. The buyer may have asked for it. The fastest come first.
+benefit-reassignment-note = Staff cancelled or moved a booking, cancelled the showing and reinstated it, or removed the visitor who held the seats. The buyer may have asked for it. The fastest come first.
 benefit-removal = Removals from the queue
 benefit-removal-note = Removing a waiting visitor moves everybody behind them forward. A removal from the lobby changes the draw.
 benefit-admission = Manual admissions
@@ -338,12 +338,13 @@ hand-answer = { $n ->
    *[other] Staff or the shop acted { $n } times.
 }
 hand-note = The list covers changes to the opening, its policy, the queue, seats and bookings. It leaves out payments, refunds, check-ins, new door codes and released holds.
-act-rescheduled = Edited the opening: “{ $title }”, from { $opens } to { $closes }.
+act-rescheduled = Changed the opening: { $list }.
 act-policy = Changed the policy: { $list }.
 act-plan = Added the seating plan { $name }.
 act-showing-added = Added the showing “{ $title }” at { $time }.
-act-showing-changed = Edited the showing “{ $title }” at { $time }.
+act-showing-changed = Changed the showing “{ $title }” ({ $time }): { $list }.
 act-showing-cancelled = Marked the showing “{ $title }” at { $time } as cancelled.
+act-showing-reinstated = Reinstated the showing “{ $title }” at { $time }.
 act-hall = Replaced the seating plan of “{ $title }” at { $time }.
 act-house-seats = Released house seats of “{ $title }” at { $time }.
 act-blocked = Blocked { $count }: { $seats }.

@@ -4,7 +4,7 @@
 
 why-unknown-ticket = nobody joined this opening with ticket { $ticket }
 why-unknown-seat = no showing has a seat `{ $name }`: use SHOWING/SEAT, such as `{ $example }`
-why-ambiguous-seat = `{ $name }` matches several seats: { $seats }
+why-ambiguous = `{ $name }` is ambiguous. Use one of these: { $list }
 why-unknown-booking = no booking has the reference, id or payment reference `{ $name }`
 
 ## Names, used as $who and $actor
@@ -115,6 +115,7 @@ why-reference = Booking reference: { $reference }.
 why-payment-reference = Payment reference: { $payment }.
 why-booked-late = The hold had ended, but its seats were still free.
 why-exception = This relied on a changed rule: { $actor } set `{ $rule }` to { $used } at { $time }, while the policy at opening time said { $promised }.
+why-changed-price = The seats were held after { $actor } changed the showing's prices at { $time }.
 why-exception-ended = The change lasted { $duration }.
 why-cancelled = { $actor } cancelled the booking of { $seats }.
 why-cancelled-with-showing = The booking of { $seats } ended because the venue cancelled the showing.

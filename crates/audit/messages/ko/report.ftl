@@ -187,7 +187,7 @@ limit-tail-why = 이후의 기록이 잘렸을 수 있습니다. 체크포인트
 ## Who benefited from staff actions
 
 benefits-question = 직원 조치로 누가 이득을 보았나?
-benefits-none = 직원 예매, 좌석 판매 재개, 좌석 이동, 임시 규칙에 따른 예매, 대기표 제거, 수동 입장, 제한 면제가 로그에 없습니다.
+benefits-none = 직원 예매, 좌석 판매 재개나 재배정, 좌석 이동, 변경된 규칙이나 가격에 따른 예매, 대기표 제거, 수동 입장, 제한 면제가 로그에 없습니다.
 benefits-answer = 누군가에게 유리했을 수 있는 조치는 { $cases }입니다.
 benefits-text = 모두 직원에게 허용된 조치이며 정당한 사유가 있는 경우도 많습니다. 로그는 일어난 일만 보여 줄 뿐 의도는 보여 주지 않습니다. 방문자는 대기 번호로 표시했습니다.
 benefit-staff-booking = 직원이 예매한 좌석
@@ -196,10 +196,10 @@ benefit-release = 막아 두었다가 푼 좌석
 benefit-release-note = 판매 중지 좌석, 초대석, 직원이 선점한 좌석이 풀린 뒤 누가 가져갔는지 보여 줍니다. 빨리 가져간 순서입니다.
 benefit-move = 좌석을 옮겨 준 예매
 benefit-move-note = 새 좌석은 직원이나 판매처가 지정했습니다.
-benefit-temporary-rule = 임시 규칙이 적용된 예매
-benefit-temporary-rule-note = 직원이 바꾼 설정이 나중에 다시 바뀌었고, 그사이에 참여, 입장, 선점 또는 예매한 경우입니다. 실제로 유리했는지와는 관계없이 적용 시간이 짧은 순서로 표시했습니다. 정원, 입장 속도, 대기열 크기의 변경은 제외합니다.
+benefit-temporary-rule = 임시 규칙이나 가격이 적용된 예매
+benefit-temporary-rule-note = 설정이나 가격이 잠시 또는 끝까지 오픈 당시와 달랐고, 그사이에 참여, 입장, 선점 또는 예매한 경우입니다. 실제로 유리했는지와는 관계없이 적용 시간이 짧은 순서로 표시했습니다. 정원, 입장 속도, 대기열 크기의 변경은 제외합니다.
 benefit-reassignment = 회수 후 다시 배정된 좌석
-benefit-reassignment-note = 운영자가 예매를 취소하거나 선점 중인 방문자를 제거해 풀린 좌석입니다. 구매자가 요청한 취소일 수도 있습니다. 빨리 가져간 순서입니다.
+benefit-reassignment-note = 직원이 예매를 취소 또는 이동하거나, 회차를 취소했다가 되살리거나, 선점 중인 방문자를 제거해 풀린 좌석입니다. 구매자가 요청한 것일 수도 있습니다. 빨리 가져간 순서입니다.
 benefit-removal = 대기열에서 제거
 benefit-removal-note = 대기 중인 방문자를 제거하면 뒷사람의 차례가 앞당겨집니다. 대기실에서 제거하면 추첨 결과가 달라집니다.
 benefit-admission = 수동 입장
@@ -322,12 +322,13 @@ hand-answer = { $n ->
    *[other] 직원이나 판매처의 조치는 { $n }건입니다.
 }
 hand-note = 오픈 정보, 정책, 대기열, 좌석, 예매에 대한 변경을 표시합니다. 결제, 환불, 검표, 입장 코드 재발급, 선점 해제는 제외합니다.
-act-rescheduled = 오픈 정보를 수정했습니다: “{ $title }”, { $opens }~{ $closes }.
+act-rescheduled = 오픈 정보를 변경했습니다: { $list }.
 act-policy = 정책을 변경했습니다: { $list }.
 act-plan = 좌석 배치도를 추가했습니다: { $name }.
 act-showing-added = “{ $title }” 회차({ $time })를 추가했습니다.
-act-showing-changed = “{ $title }” 회차({ $time })를 수정했습니다.
+act-showing-changed = “{ $title }” 회차({ $time })를 변경했습니다: { $list }.
 act-showing-cancelled = “{ $title }” 회차({ $time })를 취소 처리했습니다.
+act-showing-reinstated = 취소했던 “{ $title }” 회차({ $time })를 되살렸습니다.
 act-hall = “{ $title }” 회차({ $time })의 좌석 배치도를 교체했습니다.
 act-house-seats = “{ $title }” 회차({ $time })의 초대석을 일반 판매로 전환했습니다.
 act-blocked = { $count }의 판매를 중지했습니다: { $seats }.

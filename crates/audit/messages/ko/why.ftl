@@ -4,7 +4,7 @@
 
 why-unknown-ticket = 대기표 { $ticket }의 참여 기록이 이 오픈에 없습니다
 why-unknown-seat = `{ $name }` 좌석이 있는 회차가 없습니다. `{ $example }`처럼 회차/좌석 형식으로 입력하세요
-why-ambiguous-seat = `{ $name }`에 해당하는 좌석이 여러 개입니다: { $seats }
+why-ambiguous = `{ $name }`에 해당하는 항목이 여러 개입니다. 다음 중 하나를 지정하세요: { $list }
 why-unknown-booking = 예매 번호, 예매 ID, 결제 번호 중 `{ $name }`에 해당하는 것이 없습니다
 
 ## Names, used as $who and $actor. Each ends in a vowel, so that the particles after them fit.
@@ -101,6 +101,7 @@ why-reference = 예매 번호: { $reference }.
 why-payment-reference = 결제 번호: { $payment }.
 why-booked-late = 선점이 끝난 뒤였지만 좌석이 아직 비어 있었습니다.
 why-exception = 변경된 규칙 덕분에 가능했던 예매입니다. { $actor }가 { $time }에 `{ $rule }` 값을 바꿨습니다(오픈 당시 { $promised }, 변경 후 { $used }).
+why-changed-price = { $actor }가 { $time }에 회차 가격을 바꾼 뒤 선점한 좌석입니다.
 why-exception-ended = 이 변경은 { $duration } 동안 유지되었습니다.
 why-cancelled = { $actor }가 { $seats } 좌석의 예매를 취소했습니다.
 why-cancelled-with-showing = 주최 측이 회차를 취소해 { $seats } 좌석의 예매가 취소되었습니다.

@@ -7,7 +7,7 @@ use usher_events::event::Event;
 use usher_events::policy::{Join, Payment, Policy};
 use usher_events::time::Timestamp;
 
-use super::{Booking, History, Hold, HoldChange, How, Moment};
+use super::{Act, Booking, History, Hold, HoldChange, How, Moment};
 
 /// A rule without whose change a booking could not have been made as it was.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,9 +24,25 @@ impl History {
         self.policies().take_while(|(from, _)| *from <= when).last().map(|(_, policy)| policy)
     }
 
+    pub(super) fn lobby_closed(&self) -> Option<Moment> {
+        self.acts.iter().find(|act| matches!(*act.event, Event::LobbyClosed(_))).map(|act| act.when)
+    }
+
+    /// Who decided a change of the policy. If a timer started a phase, that is whoever scheduled the phase.
+    pub(crate) fn policy_author<'a>(&'a self, change: &'a Act) -> &'a Act {
+        if change.is_by_hand() {
+            return change;
+        }
+        let earlier = Vec::from_iter(self.policies().take_while(|(from, _)| *from < change.when));
+        let phase = earlier.last().and_then(|(_, policy)| policy.phases.first());
+        let listing =
+            earlier.iter().rev().take_while(|(_, policy)| phase.is_some_and(|it| policy.phases.contains(it)));
+        listing.last().and_then(|(from, _)| self.acts.iter().find(|act| act.when == *from)).unwrap_or(change)
+    }
+
     /// The policy at opening time, after those of its phases that have started by `when`. None before the opening.
     pub(crate) fn policy_promised(&self, when: Moment) -> Option<Policy> {
-        let opened = self.acts.iter().find(|act| matches!(*act.event, Event::LobbyClosed(_)))?.when;
+        let opened = self.lobby_closed()?;
         let mut policy = self.policy_in_force(opened).filter(|_| opened <= when)?.clone();
         for phase in std::mem::take(&mut policy.phases).iter().filter(|phase| phase.starts_at <= when.at) {
             policy.join = phase.join;

@@ -2,6 +2,7 @@
 
 use usher_events::event::{Event, HallChanged, HouseSeatsReleased, ShowingAdded, ShowingChanged};
 use usher_events::plan::Showing;
+use usher_events::prices::Prices;
 
 use super::{Act, History, Moment};
 
@@ -23,6 +24,21 @@ impl History {
             };
             Some((act, listed.iter().find(|showing| Some(&showing.showing) == id)?))
         })
+    }
+
+    /// Each change of a showing's prices after opening time, and whether it restored those of opening time.
+    pub(crate) fn price_changes(&self, showing: u32) -> Vec<(&Act, &Prices, bool)> {
+        let (opened, mut changes) = (self.lobby_closed(), Vec::new());
+        let (mut announced, mut before) = (None, None);
+        for (act, Showing { prices, .. }) in self.showing_versions(showing) {
+            if announced.is_none() || opened.is_none_or(|opened| act.when < opened) {
+                announced = Some(prices);
+            } else if before != Some(prices) {
+                changes.push((act, prices, announced == Some(prices)));
+            }
+            before = Some(prices);
+        }
+        changes
     }
 
     /// A showing as it was at a moment; none before it was added.

@@ -9,14 +9,8 @@ use usher_events::ids::{ActedBy, SeatId, ShowingId, Source, Ticket};
 use usher_events::time::{Timestamp, rfc3339};
 use usher_log::record::Offset;
 
-use super::{NAMED, ROWS, policy, who};
-use crate::history::{Act, History, Holder, How, Moment};
-
-/// These settings change the pace of the queue for everybody, and staff tune them during a sale. `phases` has
-/// no effect until a phase starts.
-const NEUTRAL: [&str; 4] = ["capacity", "admissions_per_minute", "max_tickets", "phases"];
-/// These settings apply when a visitor joins.
-const ON_JOIN: [&str; 5] = ["join", "groups", "max_per_source", "max_per_source_after_draw", "rejoin"];
+use super::{NAMED, ROWS, changed_rules, who};
+use crate::history::{Act, History, Holder, Moment};
 
 /// A way in which staff can favour somebody.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -28,9 +22,9 @@ pub enum BenefitKind {
     Release,
     /// Staff moved a booking to other seats.
     Move,
-    /// A booking was made while staff had temporarily changed a setting.
+    /// A booking was made while a setting or a price differed from that at opening time.
     TemporaryRule,
-    /// An operator cancelled a booking or removed its holder, and somebody else took the seats.
+    /// Staff cancelled or moved a booking, cancelled its showing or removed a holder, and somebody else took the seats.
     Reassignment,
     /// Queue tickets were removed.
     Removal,
@@ -88,18 +82,18 @@ pub struct TemporaryRule {
 }
 
 impl Case {
-    fn new(when: Moment, actor: &str) -> Self {
+    pub(super) fn new(when: Moment, actor: &str) -> Self {
         let reason = ActedBy::read(actor).reason.map(ToOwned::to_owned);
         Self { at: when.at, offset: when.offset, actor: who(actor), reason, ..Self::default() }
     }
 
-    fn with_seats(self, history: &History, showing: u32, seats: &[u32]) -> Self {
+    pub(super) fn with_seats(self, history: &History, showing: u32, seats: &[u32]) -> Self {
         let ids = history.halls.ids(showing, seats).into_iter().take(NAMED).cloned().collect();
         let showing = history.halls.shown(showing).map(|shown| shown.showing.showing.clone());
         Self { showing, seat_count: seats.len(), seats: ids, ..self }
     }
 
-    fn with_visitors(self, history: &History, visitors: impl IntoIterator<Item = u32>) -> Self {
+    pub(super) fn with_visitors(self, history: &History, visitors: impl IntoIterator<Item = u32>) -> Self {
         let mut numbers: Vec<u32> =
             visitors.into_iter().map(|at| history.visitors[at as usize].number).collect();
         let tickets = numbers.len();
@@ -134,7 +128,7 @@ pub(super) fn benefits(history: &History) -> Vec<Benefit> {
     finder.bookings();
     finder.ended_holds();
     finder.takers();
-    finder.temporary_rules();
+    changed_rules::cases(history).for_each(|case| finder.add(BenefitKind::TemporaryRule, case));
     let benefit = |(kind, mut cases): (BenefitKind, Vec<Case>)| {
         let (seats, tickets) =
             (cases.iter().map(|it| it.seat_count).sum(), cases.iter().map(|it| it.tickets).sum());
@@ -178,10 +172,27 @@ impl<'a> Finder<'a> {
 
     fn acts(&mut self) {
         let history = self.history;
-        let mut released = HashSet::new();
-        for act in history.acts.iter().filter(|act| act.is_by_hand()) {
+        let (mut released, mut cancelled_by) = (HashSet::new(), BTreeMap::new());
+        for act in &history.acts {
             let case = Case::new(act.when, &act.actor);
-            if let Event::SeatsUnblocked(event) = &*act.event {
+            if !act.is_by_hand() {
+                // A timer cancels the bookings of a cancelled showing, which staff can then reinstate.
+                if let Event::BookingCancelled(event) = &*act.event
+                    && let Some(actor) =
+                        cancelled_by.get(&event.showing).filter(|_| act.actor.starts_with("timer:"))
+                {
+                    self.free(
+                        BenefitKind::Reassignment,
+                        Case::new(act.when, *actor),
+                        &event.showing,
+                        &event.freed,
+                    );
+                }
+            } else if let Event::ShowingChanged(event) = &*act.event {
+                if event.showing.cancelled {
+                    cancelled_by.insert(&event.showing.showing, &*act.actor);
+                }
+            } else if let Event::SeatsUnblocked(event) = &*act.event {
                 self.free(BenefitKind::Release, case, &event.showing, &event.seats);
             } else if let Event::HouseSeatsReleased(event) = &*act.event {
                 // The event lists every house seat that was ever released.
@@ -192,6 +203,7 @@ impl<'a> Finder<'a> {
                 seats.dedup();
                 self.free(BenefitKind::Release, case, showing, &seats);
             } else if let Event::BookingMoved(event) = &*act.event {
+                self.free(BenefitKind::Reassignment, case.clone(), &event.showing, &event.left);
                 let Some((showing, seats)) = find_seats(history, &event.showing, &event.taken) else {
                     continue;
                 };
@@ -292,60 +304,6 @@ impl<'a> Finder<'a> {
                     let case = Case { taken_after_ms, booked, ..case.clone() };
                     self.add(kind, case.with_seats(history, showing, &seats).with_visitors(history, visitor));
                 }
-            }
-        }
-    }
-
-    /// A rule is temporary if staff gave a setting another value than announced, and it changed again later.
-    fn temporary_rules(&mut self) {
-        let history = self.history;
-        let changes = policy::changes(history);
-        let mut announced = policy::settings(&policy::promised(history));
-        let (mut open, mut periods) = (BTreeMap::new(), BTreeMap::<&str, Vec<_>>::new());
-        for change in changes.iter().filter(|change| !NEUTRAL.contains(&change.setting.as_str())) {
-            let setting = change.setting.as_str();
-            if let Some(start) = open.remove(setting) {
-                periods.entry(setting).or_default().push((start, change.act.when));
-            }
-            if !change.act.is_by_hand() {
-                announced.insert(change.setting.clone(), change.to.clone());
-            } else if *announced.get(setting).unwrap_or(&Value::Null) != change.to {
-                open.insert(setting, change);
-            }
-        }
-        if periods.is_empty() {
-            return;
-        }
-        // These deadlines are set on admission and entry, before any seat is held.
-        let mut entries = BTreeMap::<u32, Vec<Moment>>::new();
-        for step in history.steps.iter().filter(|step| matches!(step.how, How::Admitted | How::Entered)) {
-            entries.entry(step.visitor).or_default().push(step.when);
-        }
-        for booking in &history.sales.bookings {
-            let hold = history.sales.hold_of(booking.hold);
-            let Some(visitor) = hold.visitor else { continue };
-            let moments = |setting: &str| match setting {
-                _ if ON_JOIN.contains(&setting) => vec![history.visitors[visitor as usize].joined],
-                "enter_within_s" | "stay_for_s" => entries.get(&visitor).cloned().unwrap_or_default(),
-                _ => hold.spans.iter().map(|span| span.from).chain([booking.when]).collect(),
-            };
-            let during = periods.iter().flat_map(|(setting, periods)| {
-                moments(setting).into_iter().filter_map(move |when| {
-                    let period = periods.get(periods.partition_point(|(_, end)| end.offset < when.offset));
-                    period.filter(|(start, _): &&(&policy::Change<'_>, Moment)| {
-                        start.act.when.offset < when.offset
-                    })
-                })
-            });
-            let lasting = during.map(|(start, end)| (end.at.ms_since(start.act.when.at), start));
-            if let Some((lasted_ms, start)) = lasting.min_by_key(|(ms, _)| *ms) {
-                let rule =
-                    TemporaryRule { setting: start.setting.clone(), value: start.to.clone(), lasted_ms };
-                let case =
-                    Case { rule: Some(rule), booked: true, ..Case::new(start.act.when, &start.act.actor) };
-                let case =
-                    case.with_seats(history, hold.showing, &booking.seats).with_visitors(history, [visitor]);
-                self.add(BenefitKind::TemporaryRule, case);
             }
         }
     }

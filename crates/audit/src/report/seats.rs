@@ -103,7 +103,12 @@ impl Page<'_> {
         let seats = holders.iter().zip(&drawn).flat_map(|(seats, (showing, _))| {
             seats.iter().zip(0_u32..).map(move |(holders, seat)| (holders, *showing, seat))
         });
-        let busiest = seats.min_by_key(|(holders, ..)| std::cmp::Reverse(holders.len()));
+        // A late payment books with the same hold, which is no change of hands.
+        let changes =
+            |holders: &[Holder]| holders.windows(2).filter(|pair| pair[0].hold != pair[1].hold).count();
+        let busiest = seats
+            .filter(|(holders, ..)| changes(holders) > 0)
+            .min_by_key(|(holders, ..)| std::cmp::Reverse(changes(holders)));
         self.section("seats", &self.answer(Rule::Seats), html! {
             @if !wanted.is_empty() {
                 (figure(&t!(self, "wanted-title"), &t!(self, "wanted-caption"), html! {
@@ -178,7 +183,7 @@ impl Page<'_> {
         let title = t!(self, "holders-title", seat = self.seats_at(showing, &[seat]));
         figure(
             &title,
-            &t!(self, "holders-caption", n = holders.len()),
+            &t!(self, "holders-caption", n = holders.chunk_by(|a, b| a.hold == b.hold).count()),
             plot(
                 70,
                 &title,
@@ -194,6 +199,7 @@ impl Page<'_> {
     /// A histogram of the time between two holders of a seat.
     fn gaps(&self, holders: &[Vec<Vec<Holder>>]) -> Markup {
         let pairs = holders.iter().flatten().flat_map(|holders| holders.windows(2));
+        let pairs = pairs.filter(|pair| pair[0].hold != pair[1].hold);
         let gaps: Vec<i64> =
             pairs.filter_map(|pair| Some(pair[1].from.at.ms_since(pair[0].until?.at))).collect();
         if gaps.is_empty() {

@@ -1,10 +1,13 @@
 //! The list of what staff did.
 
+use std::collections::BTreeSet;
+
 use maud::{Markup, html};
-use serde_json::Value;
-use usher_events::event::Event;
+use serde_json::{Value, json};
+use usher_events::event::{Event, OpeningRescheduled, OpeningScheduled, ShowingChanged};
 use usher_events::ids::{ActedBy, SeatId, ShowingId};
 use usher_events::plan::Showing;
+use usher_events::time::Timestamp;
 use usher_events::{queue_events, sale_events, writer_events};
 
 use super::Page;
@@ -51,6 +54,22 @@ impl Page<'_> {
         t!(self, "setting-changed", setting = setting.as_str(), from = self.value(from), to = self.value(to))
     }
 
+    /// The fields that differ between two versions of an opening or a showing.
+    fn differences(&self, before: &Value, after: &Value) -> String {
+        let fields =
+            [before, after].into_iter().filter_map(Value::as_object).flat_map(|fields| fields.keys());
+        let changed =
+            BTreeSet::from_iter(fields.filter(|field| *field != "at" && before[field] != after[field]));
+        let changes = changed.into_iter().map(|field| {
+            let [from, to] = [&before[field], &after[field]].map(|value| match value.as_i64() {
+                Some(ms) if field.ends_with("_at") => self.date_time(Timestamp(ms)),
+                _ => self.value(value),
+            });
+            t!(self, "setting-changed", setting = field.as_str(), from = from, to = to)
+        });
+        Vec::from_iter(changes).join(", ")
+    }
+
     /// What was done, and the free text that the event carries.
     fn act<'e>(&self, act: &'e Act, changes: &[Change<'_>]) -> (String, Option<&'e str>) {
         let named = |showing: &ShowingId, seats: &[SeatId]| {
@@ -66,8 +85,34 @@ impl Page<'_> {
         let mut text = None;
         let says = match &*act.event {
             Event::OpeningRescheduled(event) => {
-                let (opens, closes) = (self.date_time(event.opens_at), self.date_time(event.closes_at));
-                t!(self, "act-rescheduled", title = event.title.as_str(), opens = opens, closes = closes)
+                let mut earlier = self.history.acts.iter().rev().filter(|earlier| earlier.when < act.when);
+                let before = earlier
+                    .find_map(|earlier| {
+                        if let Event::OpeningRescheduled(before) = &*earlier.event {
+                            Some(json!(before))
+                        } else {
+                            None
+                        }
+                    })
+                    .or_else(|| {
+                        let OpeningScheduled {
+                            title, titles, opens_at, drains_at, closes_at, poster, ..
+                        } = self.history.announced()?.clone();
+                        Some(json!(OpeningRescheduled {
+                            at: event.at,
+                            title,
+                            titles,
+                            opens_at,
+                            drains_at,
+                            closes_at,
+                            poster
+                        }))
+                    });
+                t!(
+                    self,
+                    "act-rescheduled",
+                    list = self.differences(&before.unwrap_or_default(), &json!(event))
+                )
             }
             Event::PolicyChanged(_) => {
                 let own = changes.iter().filter(|change| change.act.when == act.when);
@@ -79,10 +124,28 @@ impl Page<'_> {
             }
             Event::PlanAdded(event) => t!(self, "act-plan", name = event.name.to_string()),
             Event::ShowingAdded(event) => on_showing("act-showing-added", &event.showing),
-            Event::ShowingChanged(event) if event.showing.cancelled => {
-                on_showing("act-showing-cancelled", &event.showing)
+            Event::ShowingChanged(ShowingChanged { showing, .. }) => {
+                let versions = self
+                    .history
+                    .halls
+                    .find(&showing.showing)
+                    .into_iter()
+                    .flat_map(|at| self.history.showing_versions(at));
+                let before = versions
+                    .take_while(|(earlier, _)| earlier.when < act.when)
+                    .last()
+                    .map_or(showing, |(_, it)| it);
+                let list = self.differences(
+                    &json!(Showing { cancelled: showing.cancelled, ..before.clone() }),
+                    &json!(showing),
+                );
+                let (title, time) = (showing.title.as_str(), self.date_time(showing.starts_at));
+                let id = if showing.cancelled { "act-showing-cancelled" } else { "act-showing-reinstated" };
+                let toggled = (before.cancelled != showing.cancelled).then(|| on_showing(id, showing));
+                let edited = (!list.is_empty())
+                    .then(|| t!(self, "act-showing-changed", title = title, time = time, list = list));
+                Vec::from_iter(toggled.into_iter().chain(edited)).join(" ")
             }
-            Event::ShowingChanged(event) => on_showing("act-showing-changed", &event.showing),
             Event::HallChanged(event) => on_showing("act-hall", &event.showing),
             Event::HouseSeatsReleased(event) => on_showing("act-house-seats", &event.showing),
             Event::SeatsUnblocked(event) => on_seats("act-unblocked", &event.showing, &event.seats),

@@ -127,7 +127,11 @@ pub(super) fn refunds(recorded: &Recorded) -> Table<'_> {
         let (hold, booking, reason) = match reason {
             Reason::Cancelled => (booked()?, Some(refund.booking), "cancelled".to_owned()),
             Reason::ShowingCancelled => (booked()?, Some(refund.booking), "showing-cancelled".to_owned()),
-            Reason::Unbooked(hold, reason) => (history.sales.hold(hold)?, None, name(reason)),
+            Reason::Unbooked(hold, reason) => (
+                history.sales.hold(hold)?,
+                None,
+                reason.as_ref().map_or_else(|| "showing-cancelled".to_owned(), name),
+            ),
         };
         let mut row = origin(history, hold);
         row.extend([booking.map(|id| id.to_string()).into(), refund.to_string().into(), reason.into()]);

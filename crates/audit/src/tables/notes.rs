@@ -8,8 +8,7 @@ use usher_events::ids::{BookingId, CheckInId, HoldId, RefundId, SeatId, ShowingI
 use usher_events::ledger::{self, Cause, Entry};
 use usher_events::time::Timestamp;
 
-use crate::halls::Halls;
-use crate::history::Moment;
+use crate::history::{History, Moment};
 
 #[derive(Debug)]
 pub(super) struct CheckIn {
@@ -28,7 +27,8 @@ pub(super) struct CheckIn {
 pub(super) enum Reason {
     Cancelled,
     ShowingCancelled,
-    Unbooked(HoldId, RefundReason),
+    /// No reason if the showing was cancelled, which the log records as `too-late`.
+    Unbooked(HoldId, Option<RefundReason>),
 }
 
 #[derive(Debug, Default)]
@@ -41,8 +41,8 @@ pub(super) struct Notes {
 }
 
 impl Notes {
-    /// `halls` have seen the event.
-    pub(super) fn see(&mut self, when: Moment, event: &Event, halls: &Halls) {
+    /// `history` has seen the event.
+    pub(super) fn see(&mut self, when: Moment, event: &Event, history: &History) {
         if let Event::SeatsBlocked(event) = event {
             self.release(&event.showing, &event.kept);
             if event.until.is_some() {
@@ -55,7 +55,7 @@ impl Notes {
         }
         let mut vacated: &[SeatId] = &[];
         for entry in ledger::entries(event, None) {
-            self.enter(when, &entry, vacated, halls);
+            self.enter(when, &entry, vacated, history);
             vacated = entry.seats;
         }
     }
@@ -69,7 +69,14 @@ impl Notes {
     }
 
     /// `vacated` are the seats of the entry before, which in a move is its first half.
-    fn enter(&mut self, when: Moment, entry: &Entry<'_>, vacated: &[SeatId], halls: &Halls) -> Option<()> {
+    fn enter(
+        &mut self,
+        when: Moment,
+        entry: &Entry<'_>,
+        vacated: &[SeatId],
+        history: &History,
+    ) -> Option<()> {
+        let halls = &history.halls;
         match entry.cause {
             Cause::Unblocked => self.release(entry.showing?, entry.seats),
             Cause::Cancelled => {
@@ -78,7 +85,11 @@ impl Notes {
                 self.refunds.push((entry.refund?, when.at, reason));
             }
             Cause::Unbooked(reason) => {
-                self.refunds.push((entry.refund?, when.at, Reason::Unbooked(entry.hold?, reason)));
+                let shown = halls.shown(history.sales.hold(&entry.hold?)?.showing);
+                let is_called_off =
+                    reason == RefundReason::TooLate && shown.is_some_and(|it| it.showing.cancelled);
+                let reason = Reason::Unbooked(entry.hold?, Some(reason).filter(|_| !is_called_off));
+                self.refunds.push((entry.refund?, when.at, reason));
             }
             Cause::Refunded => {
                 self.paid_at.insert(entry.refund?, when.at);

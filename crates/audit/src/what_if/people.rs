@@ -84,7 +84,9 @@ impl People {
         let has_choice = |when: Moment| {
             let now = stock.partition_point(|stock| stock.when <= when).checked_sub(1).map(|at| stock[at]);
             let most = history.policy_at(when.at).map_or(1, |policy| i64::from(policy.max_seats));
-            now.is_some_and(|now| now.for_sale - now.held - now.sold >= most)
+            // Behind a gate there is nothing to sell out.
+            history.halls.showings.is_empty()
+                || now.is_some_and(|now| now.for_sale - now.held - now.sold >= most)
         };
         let mut people = Self { in_vain: 5_000, ..Self::default() };
         let mut in_vain = Vec::new();

@@ -157,7 +157,11 @@ impl Simulation<'_> {
 
     /// How long a hold lasts under the rules, whether it is booked then, and when a late payment follows.
     fn outcome_of(&self, now: Timestamp, held: &Held) -> (i64, bool, Option<i64>) {
-        let rules = self.rules.hold_for_s.zip(self.history.policy_at(now)).filter(|_| !held.is_slow);
+        let rules = self
+            .rules
+            .hold_for_s
+            .zip(self.history.policy_at(now))
+            .filter(|(hold_for_s, policy)| *hold_for_s != policy.hold_for_s && !held.is_slow);
         let Some((hold_for_s, policy)) = rules else { return (held.lasted, held.end == End::Booked, None) };
         // Whoever did not pay extends only as often as they did.
         let extends = held.extends && held.paid_after.is_some();

@@ -1,5 +1,7 @@
 //! What happened to a payment: a booking and its later changes, or a refund.
 
+use std::collections::BTreeMap;
+
 use serde_json::json;
 use usher_events::event::{Event, HallChanged, RefundReason};
 use usher_events::ids::BookingId;
@@ -9,6 +11,9 @@ use usher_events::reference::BookingReference;
 use super::{Narrator, Statement, Story, Unknown, sentences, statement};
 use crate::history::{Booking, Cancelled, Exception, Later, Refund, Stay};
 use crate::messages::say;
+
+/// How many bookings an ambiguous name lists.
+const MATCHES: usize = 10;
 
 impl Narrator<'_> {
     /// The payment that `name` means: by booking reference, by booking id, or by the shop's payment reference.
@@ -26,9 +31,17 @@ impl Narrator<'_> {
         let refunded = |refund: &&Refund| {
             refund.payment.as_str() == name || refund.booking.to_string() == name.to_lowercase()
         };
-        let hold = sales.bookings.iter().find(is_it).map(|booking| booking.hold);
-        let hold = hold.or_else(|| sales.refunds.iter().find(refunded).map(|refund| refund.hold));
-        let hold = hold.ok_or_else(|| Unknown::Booking(name.to_owned()))?;
+        let booked = sales.bookings.iter().filter(is_it).map(|booking| (booking.hold, booking.id));
+        let refunded = sales.refunds.iter().filter(refunded).map(|refund| (refund.hold, refund.booking));
+        let holds: BTreeMap<u32, BookingId> = refunded.chain(booked).collect();
+        if holds.len() > 1 {
+            let ids = Vec::from_iter(holds.values().take(MATCHES).map(ToString::to_string)).join(", ");
+            return Err(Unknown::Ambiguous(
+                name.to_owned(),
+                if holds.len() > MATCHES { ids + ", ..." } else { ids },
+            ));
+        }
+        let hold = *holds.keys().next().ok_or_else(|| Unknown::Booking(name.to_owned()))?;
         let mut told = self.hold(hold);
         told.sort_by_key(|told| told.when);
         let visitor = sales.hold_of(hold).visitor;
@@ -81,9 +94,29 @@ impl Narrator<'_> {
     pub(super) fn confirmed(&self, booking: &Booking, says: String) -> Statement {
         let late = booking.late.then(|| say!(self.language, "why-booked-late"));
         let exceptions = self.history.exceptions(booking).into_iter().map(|it| self.exception(&it));
-        let says =
-            sentences([Some(self.with_reason(says, &booking.actor)), late].into_iter().chain(exceptions));
+        let says = sentences(
+            [Some(self.with_reason(says, &booking.actor)), late, self.changed_price(booking)]
+                .into_iter()
+                .chain(exceptions),
+        );
         statement(booking.when, "BookingConfirmed", says)
+    }
+
+    fn changed_price(&self, booking: &Booking) -> Option<String> {
+        let hold = self.history.sales.hold_of(booking.hold);
+        let (chosen, changes) = (hold.spans.last()?.from, self.history.price_changes(hold.showing));
+        let (earlier, later) = changes.split_at(changes.partition_point(|(act, ..)| act.when < chosen));
+        let (set, ..) = earlier.last().filter(|(.., is_announced)| !is_announced)?;
+        let time = self.dated(self.clock.exactly(set.when.at), set.when.at, booking.when.at);
+        let says = say!(self.language, "why-changed-price", actor = self.actor(&set.actor), time = time);
+        let undone = later.first().map(|(act, ..)| {
+            say!(
+                self.language,
+                "why-exception-ended",
+                duration = self.duration(act.when.at.ms_since(set.when.at))
+            )
+        });
+        Some(sentences([Some(says), undone]))
     }
 
     fn exception(&self, &Exception { rule, when }: &Exception) -> Option<String> {
@@ -110,7 +143,7 @@ impl Narrator<'_> {
             rule = rule,
             promised = promised.to_string(),
             used = used.to_string(),
-            actor = self.actor(&self.act_at(set)?.actor),
+            actor = self.actor(&self.history.policy_author(self.act_at(set)?).actor),
             time = self.dated(self.clock.exactly(set.at), set.at, when.at),
         );
         Some(sentences([Some(says), undone]))

@@ -6,13 +6,14 @@ use serde_json::json;
 use usher_audit::evidence::Evidence;
 use usher_audit::judge::Judge;
 use usher_audit::report::{BenefitKind, Report};
+use usher_audit::why::Explainer;
 use usher_audit::words::{Clock, Language};
-use usher_events::ids::{Actor, Ticket};
+use usher_events::ids::{Actor, BookingId, Ticket};
 use usher_log::record::StoredRecord;
 use usher_opening::{Command, ShowingPatch};
 
 use crate::faults::change;
-use crate::house::{House, evening, seal, seats, shop, staff};
+use crate::house::{House, OPENS, evening, seal, seats, shop, staff};
 use crate::{history, judged};
 
 const NAME: &str = "Jiwoo";
@@ -259,4 +260,66 @@ fn links_lead_to_an_element_and_the_style_sheet_matches_its_hash() {
     let style = page.split_once("<style>").unwrap().1.split_once("</style>").unwrap().0;
     let hash = base64::engine::general_purpose::STANDARD.encode(sha2::Sha256::digest(style));
     assert!(page.contains(&format!("style-src 'sha256-{hash}'")));
+}
+
+#[test]
+fn favouritism_by_a_detour_stands_next_to_the_verdict_too() {
+    let showing = |house: &mut House, patch: ShowingPatch| {
+        house.ask(staff(), Command::ChangeShowing { showing: evening(), patch });
+    };
+    let priced = |amount: u32| {
+        let prices = json!({"category_prices": {"Floor": {"amount": amount, "currency": "KRW"}}});
+        ShowingPatch { prices: Some(serde_json::from_value(prices).unwrap()), ..ShowingPatch::default() }
+    };
+    // Number 1 has booked A1. After `favour`, the friend books `wanted`.
+    let check = |favour: &dyn Fn(&mut House, BookingId), wanted: &str, summary: &str, further: &str| {
+        let mut house = House::new(json!({"max_seats": 1}));
+        house.at(1);
+        let (first, friend) = (inside(&mut house, 1), inside(&mut house, 2));
+        let hold = house.hold(first, "A1");
+        let booking = house.pay(hold, "p-1");
+        favour(&mut house, booking);
+        house.at(22);
+        let hold = house.hold(friend, wanted);
+        house.pay(hold, "p-2");
+        let page = page(&house.log);
+        says(page.split_once("</header>").unwrap().0, &[summary]);
+        let (history, clock) = (history(&house.log), Clock::default());
+        let story = Explainer { history: &history, clock: &clock }.booking("p-2").unwrap().text(&clock, 0);
+        says(&(page + &story), &[further]);
+    };
+    let policy = |house: &mut House, patch| drop(house.ask(staff(), Command::ChangePolicy { patch }));
+    check(
+        &|house, _| policy(house, json!({"max_seats": 3})),
+        "A2 A3",
+        "max_seats was 3 for 2 s",
+        "`kim` set",
+    );
+    let phases =
+        json!({"phases": [{"starts_at": OPENS.plus_s(21).to_string(), "join": "anyone", "max_seats": 3}]});
+    check(&|house, _| policy(house, phases.clone()), "A2 A3", "max_seats was 3 for 1 s", "`kim` set");
+    check(
+        &|house, _| showing(house, priced(1)),
+        "A2",
+        "No. 2 booked 1 seat; prices was",
+        "changed the showing's prices",
+    );
+    let reinstate = |house: &mut House, _| {
+        for cancelled in [true, false] {
+            showing(house, ShowingPatch { cancelled: Some(cancelled), ..ShowingPatch::default() });
+            house.at(21);
+        }
+    };
+    check(&reinstate, "A1", "No. 2 took 1 seat after 2 s and booked: A1", "Reinstated the showing");
+    let move_away = |house: &mut House, booking| {
+        house.ask(staff(), Command::Move { booking, seats: seats("A5"), block: None });
+        let earlier = ShowingPatch { starts_at: Some(OPENS.plus_s(3_600)), ..ShowingPatch::default() };
+        showing(house, earlier);
+    };
+    check(
+        &move_away,
+        "A1",
+        "No. 2 took 1 seat after 2 s",
+        "starts_at from 2026-12-16 11:00:00 to 2026-12-15 12:00:00",
+    );
 }
