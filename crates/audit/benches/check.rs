@@ -1,15 +1,16 @@
 //! How long `usher audit check` takes for a million events, and how much memory
 //! for ten million: `cargo bench -p usher-audit --bench check`.
 //!
-//! The log is made in between, and only judging is counted. Of ten visitors
-//! three are called, come in, hold two seats and pay.
+//! The log is generated in between, and only judging is timed. Three of ten
+//! visitors are admitted, enter, hold two seats and pay. The CPU times stay
+//! meaningful on a busy machine.
 
 #![allow(clippy::unwrap_used, clippy::print_stdout)]
 
 mod crowd;
 
 use std::cell::RefCell;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use usher_audit::judge::Judge;
 
@@ -19,22 +20,36 @@ use crowd::{Log, VISITORS, most_memory_mib};
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+/// The CPU time of this process or thread, which Linux counts in hundredths of a second.
+fn cpu_s(of: &str) -> f64 {
+    let stat = std::fs::read_to_string(format!("/proc/{of}/stat")).unwrap();
+    let times = stat.rsplit_once(") ").unwrap().1.split(' ').skip(11).take(2);
+    times.map(|ticks| ticks.parse::<f64>().unwrap() / 100.0).sum()
+}
+
 fn main() {
-    let judged = RefCell::new((Judge::default(), Duration::ZERO));
+    let start = Instant::now();
+    let clocks = || {
+        let rules = cpu_s("thread-self");
+        [start.elapsed().as_secs_f64(), rules, cpu_s("self") - rules]
+    };
+    let (mut judge, spent) = (Judge::default(), RefCell::new([0.0; 3]));
     let mut log = Log::new(|records| {
-        let (judge, took) = &mut *judged.borrow_mut();
-        let begun = Instant::now();
-        for stored in records {
-            judge.see(0, stored).unwrap();
+        let before = clocks();
+        judge.see_all(0, records, |_| {}).unwrap();
+        for ((spent, after), before) in spent.borrow_mut().iter_mut().zip(clocks()).zip(before) {
+            *spent += after - before;
         }
-        *took += begun.elapsed();
+        assert_eq!(judge.referee.violations().first(), None);
     });
-    for opening in 1..=10 {
-        let (records, before) = (log.offset, judged.borrow().1);
+    for opening in 1..=11 {
+        let before = log.offset;
         log.plays(opening, VISITORS * 3 / 10);
-        let took = judged.borrow().1 - before;
-        let million = took.as_secs_f64() * 1e6 / (log.offset - records) as f64;
-        println!("{} events; a million took {million:.2} s; {} MiB at most", log.offset, most_memory_mib());
+        let [wall, rules, others] = spent.take().map(|spent| spent * 1e6 / (log.offset - before) as f64);
+        println!(
+            "{} events; a million took {wall:.2} s (CPU: rules {rules:.2} s, other threads {others:.2} s); {} MiB at most",
+            log.offset,
+            most_memory_mib()
+        );
     }
-    assert_eq!(judged.borrow().0.referee.violations(), []);
 }

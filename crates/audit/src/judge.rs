@@ -1,6 +1,8 @@
 //! A log, record after record: which of them count, and whether each is as it
 //! was written. `docs/log.md`, written down a second time.
 
+mod ahead;
+
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -11,6 +13,7 @@ use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::{DecodeError, Offset, Record, StoredRecord};
 
+use self::ahead::Prepared;
 use crate::evidence::Evidence;
 use crate::published_heads::{Head, PublishedHeads};
 use crate::referee::{Broken, Fact, Referee};
@@ -121,12 +124,20 @@ struct Chain {
 }
 
 impl Chain {
-    fn see(&mut self, opening: &OpeningId, stored: &StoredRecord, at: Timestamp) -> Option<Broken> {
+    /// `follows` is a chain value that the record is already known to follow from.
+    fn see(
+        &mut self,
+        opening: &OpeningId,
+        stored: &StoredRecord,
+        at: Timestamp,
+        follows: Option<Hash>,
+    ) -> Option<Broken> {
         let (record, before) = (&stored.record, std::mem::replace(&mut self.last, Link::of(stored)));
         let went_back = Broken::WentBack { at, before: self.at };
         let is_later = at >= self.at;
         self.at = self.at.max(at);
-        if before.leads_to(opening, record) {
+        let is_verified = follows == Some(before.chain) && record.headers.seq == before.seq + 1;
+        if is_verified || before.leads_to(opening, record) {
             return (!is_later).then_some(went_back);
         }
         if let Some(obeyed) = self.voids.iter().find(|void| void.leads_to(opening, record)) {
@@ -252,6 +263,15 @@ impl Judge {
 
     /// Takes note of the next record of a partition.
     pub fn see<'a>(&mut self, partition: Partition, stored: &'a StoredRecord) -> Result<Seen<'a>, Fault> {
+        self.see_prepared(partition, stored, Prepared::default())
+    }
+
+    fn see_prepared<'a>(
+        &mut self,
+        partition: Partition,
+        stored: &'a StoredRecord,
+        prepared: Prepared,
+    ) -> Result<Seen<'a>, Fault> {
         let (offset, record) = (stored.offset, &stored.record);
         let tenure = self.tenures.entry(partition).or_default();
         if tenure.next == 0 && offset > 0 {
@@ -275,14 +295,18 @@ impl Judge {
         if opening.is_none() && counts == Counts::Yes {
             return Ok(Seen::Nothing);
         }
-        let event = record.event().map_err(|error| Fault::Unreadable { partition, offset, error })?;
+        let event = prepared.event.map_or_else(|| record.event(), Ok);
+        let event = event.map_err(|error| Fault::Unreadable { partition, offset, error })?;
         let Some(opening) = opening else {
             self.referee.taken_over(partition, event.at());
+            if let Event::WriterClaimed(claim) = &*event {
+                self.referee.written_by(partition, &claim.version);
+            }
             return Ok(Seen::Takeover);
         };
         let chain = self.chains.entry_ref(opening).or_default();
         chain.partition = partition;
-        if let Some(broken) = chain.see(opening, stored, event.at()) {
+        if let Some(broken) = chain.see(opening, stored, event.at(), prepared.follows) {
             self.referee.note(offset, opening, broken);
         }
         if self.pass_over.contains(&(partition, offset)) {

@@ -1,44 +1,53 @@
 //! The rules, checked from the log alone by code that shares nothing with the
 //! writer's.
 //!
-//! Feed it the events that count, in order; it remembers what broke.
+//! Feed it the events that count, in order; it remembers what broke. `sale.rs` lists the check of each event type.
+//! A new rule of the aggregate needs its counterpart here: `tests/mutants` fails until the two agree.
 
+mod bookings;
+mod check;
 mod duplicates;
+mod fares;
+mod hall;
+mod holds;
+mod inputs;
 mod joins;
 mod line;
+mod list;
 mod lobby;
 mod payments;
-mod phases;
 mod returns;
 mod rule;
+mod sale;
 mod seats;
+mod setup;
+mod showings;
 #[cfg(test)]
 mod tests;
+mod tickets;
 
 use std::collections::BTreeMap;
 use std::fmt;
 
 use hashbrown::HashMap;
 use serde::Serialize;
-use usher_events::event::{Event, OpeningScheduled, PolicyChanged};
+use usher_events::event::{Event, TAKEOVER_GRACE_S};
 use usher_events::ids::OpeningId;
-use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
+use check::Check;
 use duplicates::Performances;
-use joins::{Before, Joins};
-use line::Line;
-use payments::Payments;
-use returns::Returns;
-use seats::Seats;
+use sale::Sale;
 
 pub use duplicates::{DoubleBooking, Duplicate, ShowingOf};
 pub use rule::{Broken, Rule, Time};
 
 /// The most violations that are kept; all are counted.
 const KEPT: usize = 1_000;
+/// The version that releases 0.1.0 and 0.2.0 both report.
+const LEGACY_VERSION: &str = "0.1.0";
 
 /// An event that counts, where it stands, and who caused it.
 #[derive(Debug, Clone, Copy)]
@@ -59,10 +68,6 @@ impl Fact<'_> {
     /// Whether a deadline caused it, and no person.
     pub fn is_by_timer(&self) -> bool {
         self.actor.starts_with("timer:")
-    }
-
-    fn is_by_operator(&self) -> bool {
-        self.actor.starts_with("operator:")
     }
 }
 
@@ -120,38 +125,23 @@ pub struct Totals {
 #[derive(Debug, Default)]
 struct Watched {
     partition: Partition,
-    policy: Policy,
-    line: Line,
-    seats: Seats,
-    payments: Payments,
-    joins: Joins,
-    returns: Returns,
+    sale: Sale,
     performances: Performances,
 }
 
-impl Watched {
-    fn see(&mut self, fact: Fact<'_>, totals: &mut Totals, broken: &mut Vec<Broken>) {
-        let Self { policy, line, seats, payments, .. } = self;
-        let before = Before { policy, line, seats, payments };
-        phases::check(fact, policy, line, broken);
-        self.joins.see(fact, before, broken);
-        self.returns.see(fact, before, broken);
-        self.performances.see(fact.opening, fact.event, seats);
-        line.see(fact, policy, totals, broken);
-        payments.see(fact.event, seats, totals, broken);
-        seats.see(fact.event, totals, broken);
-        if let Event::OpeningScheduled(OpeningScheduled { policy, .. })
-        | Event::PolicyChanged(PolicyChanged { policy, .. }) = fact.event
-        {
-            self.policy.clone_from(policy);
-        }
-    }
+/// The current writer of a partition.
+#[derive(Debug, Default)]
+struct Writer {
+    /// The latest takeover time. A writer whose clock is behind still honours an earlier writer's.
+    since: Timestamp,
+    is_legacy: bool,
 }
 
 /// Watches any number of openings.
 #[derive(Debug, Default)]
 pub struct Referee {
-    openings: HashMap<OpeningId, Watched>,
+    openings: HashMap<OpeningId, Box<Watched>>,
+    writers: HashMap<Partition, Writer>,
     totals: Totals,
     violations: Vec<Violation>,
     broken: BTreeMap<Rule, u64>,
@@ -160,23 +150,30 @@ pub struct Referee {
 impl Referee {
     /// Takes note of the next event that counts.
     pub fn see(&mut self, fact: Fact<'_>) {
-        let watched = self.openings.entry_ref(fact.opening).or_insert_with(|| {
-            let (partition, seats) = (fact.partition, Seats::new());
-            Watched { partition, seats, ..Watched::default() }
-        });
-        let mut broken = Vec::new();
-        watched.see(fact, &mut self.totals, &mut broken);
-        for broken in broken {
+        let new = || Box::new(Watched { partition: fact.partition, ..Watched::default() });
+        let watched = self.openings.entry_ref(fact.opening).or_insert_with(new);
+        let is_legacy = self.writers.get(&fact.partition).is_some_and(|writer| writer.is_legacy);
+        let mut check = Check::new(fact, is_legacy, &mut self.totals);
+        watched.performances.see(fact.opening, fact.event, &watched.sale);
+        watched.sale.see(&mut check);
+        for broken in check.violations() {
             self.note(fact.offset, fact.opening, broken);
         }
     }
 
     /// A new writer took the partition over: time is given to everybody there.
     pub fn taken_over(&mut self, partition: Partition, at: Timestamp) {
+        let writer = self.writers.entry(partition).or_default();
+        writer.since = writer.since.max(at);
         for watched in self.openings.values_mut().filter(|watched| watched.partition == partition) {
-            watched.line.taken_over(at);
-            watched.seats.taken_over(at);
+            watched.sale.taken_over(writer.since.plus_s(TAKEOVER_GRACE_S));
         }
+    }
+
+    /// The partition's next events are checked against the rules of this version of usher. The default is the
+    /// current one.
+    pub fn written_by(&mut self, partition: Partition, version: &str) {
+        self.writers.entry(partition).or_default().is_legacy = version == LEGACY_VERSION;
     }
 
     pub(crate) fn note(&mut self, offset: Offset, opening: &OpeningId, broken: Broken) {

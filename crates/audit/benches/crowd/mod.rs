@@ -1,11 +1,12 @@
-//! Evenings of half a million visitors, made in between.
+//! Openings of half a million visitors, generated in batches.
 
 use serde_json::json;
-use usher_events::draw::commitment;
+use usher_events::draw::{commitment, merkle_root};
 use usher_events::event::*;
 use usher_events::ids::{
-    BookingId, CommandId, Hash, HoldId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket,
+    Actor, BookingId, CommandId, Hash, HoldId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket,
 };
+use usher_events::reference::BookingReference;
 use usher_events::time::Timestamp;
 use usher_log::record::{Headers, Record, StoredRecord, chain, encode};
 use usher_log::tenure::{Stamp, named};
@@ -15,6 +16,9 @@ const AT: Timestamp = Timestamp(1_800_000_000_000);
 pub(crate) const VISITORS: u32 = 500_000;
 const SEATS: u32 = 20_000;
 const DRAWN: u64 = 7;
+const SEED: Hash = Hash([1; 32]);
+/// So many are admitted at a time, and they all book before the next are.
+const CAPACITY: u32 = 10;
 
 /// So many records are made before they are judged.
 const BATCH: usize = 10_000;
@@ -54,7 +58,7 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
         self.made.clear();
     }
 
-    fn happens(&mut self, event: impl Into<Event>) {
+    fn happens(&mut self, actor: &Actor, event: impl Into<Event>) {
         let value = encode(&event.into()).unwrap();
         self.seq += 1;
         let mut headers = Headers {
@@ -63,7 +67,7 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
             seq: self.seq,
             command_id: CommandId(Uuid::from_u128(self.offset.into())),
             digest: Hash([3; 32]),
-            actor: "visitor:0123456789abcdef".into(),
+            actor: actor.header(),
             chain: Hash::default(),
         };
         headers.chain = chain(&self.chain, &self.opening, &value, &headers);
@@ -79,12 +83,16 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
         let seats: Vec<_> = (0..SEATS).map(|seat| json!({"seat_guid": format!("s{seat}")})).collect();
         let hall = json!({"seating": {"name": "Arena", "zones": [{"rows": [{"seats": seats}]}]}});
         let showings: Vec<_> = (0..(buyers * 2).div_ceil(SEATS))
-            .map(|nth| json!({"showing": format!("show-{nth}"), "title": "Show", "starts_at": AT.0, "plan": "arena"}))
+            .map(|nth| json!({"showing": format!("show-{nth}"), "title": "Show", "starts_at": AT.plus_s(86_400), "plan": "arena"}))
             .collect();
-        let scheduled = json!({"at": AT.0, "title": "Show", "opens_at": AT.0, "drains_at": null, "closes_at": AT.0,
-            "policy": {"capacity": 1_000_000}, "seed_commitment": commitment(&Hash([1; 32])), "draw_key_id": "a",
+        let scheduled = json!({"at": AT.0, "title": "Show", "opens_at": AT.0, "drains_at": null, "closes_at": AT.plus_s(86_400),
+            "policy": {"capacity": CAPACITY}, "seed_commitment": commitment(&SEED), "draw_key_id": "a",
             "beacon": null, "plans": {"arena": hall}, "showings": showings});
-        self.happens(serde_json::from_value::<OpeningScheduled>(scheduled).unwrap());
+        let (staff, timer, nobody) = (Actor::Operator("kim".into()), Actor::Timer("admit"), merkle_root(&[]));
+        self.happens(&staff, serde_json::from_value::<OpeningScheduled>(scheduled).unwrap());
+        self.happens(&timer, LobbyClosed { at: AT, cohort_root: nobody, count: 0 });
+        self.happens(&timer, DrawHeld { at: AT, seed: SEED, beacon: None, order_root: nobody });
+        self.happens(&timer, OpeningOpened { at: AT });
         let ticket = |visitor: u32| {
             let mut secret = [0; 32];
             secret[..4].copy_from_slice(&visitor.to_le_bytes());
@@ -92,65 +100,75 @@ impl<R: FnMut(&[StoredRecord])> Log<R> {
         };
         for visitor in 0..VISITORS {
             let ticket = ticket(visitor);
-            self.happens(VisitorJoined {
-                at: AT,
-                ticket,
-                number: Some(visitor + 1),
-                subject: None,
-                source: None,
-            });
+            self.happens(
+                &Actor::Visitor(ticket),
+                VisitorJoined { at: AT, ticket, number: Some(visitor + 1), subject: None, source: None },
+            );
         }
-        for first in (0..buyers).step_by(10) {
-            let admitted = (first..first + 10).map(|at| Admitted { ticket: ticket(at), number: at + 1 });
-            self.happens(VisitorsAdmitted {
-                at: AT,
-                admission: None,
-                admitted: admitted.collect(),
-                enter_by: AT,
-                serving_number: first + 10,
-                next_admission_at: AT,
-                waitlist: false,
-            });
-            for visitor in first..first + 10 {
-                self.visits(visitor, ticket(visitor));
+        let mut now = AT;
+        for first in (0..buyers).step_by(CAPACITY as usize) {
+            now = Timestamp(now.0 + 100);
+            let admitted =
+                (first..first + CAPACITY).map(|at| Admitted { ticket: ticket(at), number: at + 1 });
+            self.happens(
+                &timer,
+                VisitorsAdmitted {
+                    at: now,
+                    admission: None,
+                    admitted: admitted.collect(),
+                    enter_by: now.plus_s(120),
+                    serving_number: first + CAPACITY,
+                    next_admission_at: now,
+                    waitlist: false,
+                },
+            );
+            for visitor in first..first + CAPACITY {
+                self.visits(now, visitor, ticket(visitor));
             }
         }
-        self.happens(OpeningClosed { at: AT });
+        self.happens(&staff, OpeningClosed { at: now });
         self.hand_over();
     }
 
-    fn visits(&mut self, visitor: u32, ticket: Ticket) {
+    fn visits(&mut self, at: Timestamp, visitor: u32, ticket: Ticket) {
         let id = Uuid::from_u128(u128::from(visitor) + 1);
         let seat = visitor * 2;
         let showing = ShowingId::new(&format!("show-{}", seat / SEATS)).unwrap();
         let seats: Vec<SeatId> =
             [seat, seat + 1].map(|seat| SeatId::new(&format!("s{}", seat % SEATS)).unwrap()).into();
-        self.happens(VisitorEntered { at: AT, ticket, leave_by: AT });
+        let (actor, leave_by) = (Actor::Visitor(ticket), at.plus_s(600));
+        self.happens(&actor, VisitorEntered { at, ticket, leave_by });
         let (hold, held) = (HoldId(id), seats.clone());
         let of = showing.clone();
-        self.happens(SeatsHeld {
-            at: AT,
-            hold,
-            ticket,
-            showing: of,
-            seats: held,
-            expires_at: AT,
-            leave_by: AT,
-            fares: Default::default(),
-        });
-        self.happens(BookingConfirmed {
-            at: AT,
-            booking: BookingId(id),
-            hold,
-            ticket,
-            showing,
-            seats,
-            payment_reference: PaymentReference::new(&format!("p-{visitor}")).unwrap(),
-            late: false,
-            visit_ended: true,
-            reference: Some("4K9-MQA4".to_owned()),
-            fares: Default::default(),
-        });
+        self.happens(
+            &actor,
+            SeatsHeld {
+                at,
+                hold,
+                ticket,
+                showing: of,
+                seats: held,
+                expires_at: at.plus_s(300),
+                leave_by,
+                fares: Default::default(),
+            },
+        );
+        self.happens(
+            &Actor::Merchant("shop".into()),
+            BookingConfirmed {
+                at,
+                booking: BookingId(Uuid::from_u128(!id.as_u128())),
+                hold,
+                ticket,
+                showing,
+                seats,
+                payment_reference: PaymentReference::new(&format!("p-{visitor}")).unwrap(),
+                late: false,
+                visit_ended: true,
+                reference: Some(BookingReference::nth(&commitment(&SEED), visitor.into()).to_string()),
+                fares: Default::default(),
+            },
+        );
     }
 }
 

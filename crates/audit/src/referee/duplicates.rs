@@ -12,7 +12,7 @@ use usher_events::plan::Showing;
 use usher_events::time::{Timestamp, rfc3339};
 use usher_events::{queue_events, sale_events, setup_events, writer_events};
 
-use super::seats::Seats;
+use super::sale::Sale;
 use crate::history::is_rehearsal;
 
 /// The end of a booking that was not cancelled.
@@ -68,15 +68,15 @@ pub(super) struct Performances {
 }
 
 impl Performances {
-    pub(super) fn see(&mut self, opening: &OpeningId, event: &Event, seats: &Seats) {
+    pub(super) fn see(&mut self, opening: &OpeningId, event: &Event, sale: &Sale) {
         match event {
             Event::OpeningScheduled(event) => {
                 self.is_rehearsal = is_rehearsal(opening.as_str(), &event.title);
-                event.showings.iter().for_each(|showing| self.identify(event.at, showing, seats));
+                event.showings.iter().for_each(|showing| self.identify(event.at, showing, sale));
             }
-            Event::ShowingAdded(event) => self.identify(event.at, &event.showing, seats),
+            Event::ShowingAdded(event) => self.identify(event.at, &event.showing, sale),
             Event::ShowingChanged(ShowingChanged { at, showing })
-            | Event::HallChanged(HallChanged { at, showing, .. }) => self.identify(*at, showing, seats),
+            | Event::HallChanged(HallChanged { at, showing, .. }) => self.identify(*at, showing, sale),
             Event::BookingConfirmed(event) => self.change(event.at, &event.showing, &[], &event.seats),
             Event::BookingMoved(event) => self.change(event.at, &event.showing, &event.left, &event.taken),
             Event::BookingCancelled(event) => self.change(event.at, &event.showing, &event.freed, &[]),
@@ -85,12 +85,12 @@ impl Performances {
     }
 
     /// Only the latest id counts, so that an operator can correct a wrong one.
-    fn identify(&mut self, at: Timestamp, showing: &Showing, seats: &Seats) {
+    fn identify(&mut self, at: Timestamp, showing: &Showing, sale: &Sale) {
         let known = self.showings.remove(&showing.showing);
         let Some(id) = showing.external_id.as_ref().filter(|_| !self.is_rehearsal) else { return };
         let booked = match known {
             Some(known) if known.external_id == *id => known.booked,
-            _ => seats.booked_in(&showing.showing).map(|seat| (seat.clone(), vec![(at, NEVER)])).collect(),
+            _ => sale.booked_in(&showing.showing).map(|seat| (seat.clone(), vec![(at, NEVER)])).collect(),
         };
         let performance = Performance { external_id: id.clone(), is_cancelled: showing.cancelled, booked };
         self.showings.insert(showing.showing.clone(), performance);

@@ -1,326 +1,289 @@
-//! Whose turn it was, how many were let in, and until when they had time.
+//! Whose turn it was, how many were admitted, and until when they had time.
 
-use std::collections::BTreeSet;
-
-use hashbrown::{HashMap, HashSet};
-use usher_events::event::{Event, TAKEOVER_GRACE_S, TicketMoved, TicketState, VisitorsAdmitted};
+use usher_events::event::{
+    AdmissionsExpired, EndedVisit, TicketState, VisitorEntered, VisitorLeft, VisitorsAdmitted, VisitsEnded,
+};
 use usher_events::ids::Ticket;
 use usher_events::policy::Policy;
+use usher_events::states::{HoldState, OpeningState};
 use usher_events::time::Timestamp;
-use usher_events::{sale_events, setup_events, writer_events};
 
-use super::lobby::Lobby;
-use super::{Broken, Fact, Time, Totals};
+use super::check::{By, Check, MAX_MEMBERS, narrow, one_batch};
+use super::sale::Sale;
+use super::{Broken, Time};
 
-/// Where one ticket stands; 0 is no number.
-#[derive(Debug, Clone, Copy)]
-struct TicketEntry {
-    state: TicketState,
-    number: u32,
-}
+/// Automatic admissions are at least this far apart.
+const BATCH_MS: i64 = 100;
+/// How much unused time of the rate an admission may catch up.
+const BURST_MS: i64 = 1_000;
+const MINUTE_MS: i64 = 60_000;
 
-/// One opening's line, as the events tell it.
+/// How fast visitors were admitted.
 #[derive(Debug, Default)]
-pub(super) struct Line {
-    places: HashMap<Ticket, TicketEntry>,
-    /// The numbers of those who wait and are present.
-    present: BTreeSet<u32>,
-    /// Until when who is admitted may enter, and who is inside may stay.
-    deadlines: HashMap<Ticket, Timestamp>,
-    /// How many are admitted or inside.
-    taken: u32,
-    is_closed: bool,
-    /// Whether the lobby has closed and the draw is still to come.
-    is_drawing: bool,
-    /// Waiting tickets that need no heartbeats.
-    waitlist: HashSet<Ticket>,
-    last_number: u32,
-    lobby: Lobby,
-    /// Who took whose place over before the draw.
-    moved: HashMap<Ticket, Ticket>,
+pub(super) struct Pace {
+    serving_number: u32,
+    /// When the rate allows the next admission.
+    pub(super) next_at: Timestamp,
+    last_at: Option<Timestamp>,
 }
 
-fn takes_a_slot(state: TicketState) -> bool {
-    matches!(state, TicketState::Admitted | TicketState::Inside)
+/// The time that `count` admissions take at a rate, rounded up.
+fn duration_ms(count: usize, per_minute: u32) -> i64 {
+    let per_minute = i64::from(per_minute.max(1));
+    (i64::from(narrow(count)) * MINUTE_MS + per_minute - 1) / per_minute
 }
 
-impl Line {
-    pub(super) fn state(&self, ticket: &Ticket) -> Option<TicketState> {
-        self.places.get(ticket).map(|place| place.state)
-    }
-
-    pub(super) fn is_closed(&self) -> bool {
-        self.is_closed
-    }
-
-    /// Whether the writer runs due timers before each command. It does not while it computes the draw.
-    pub(super) fn runs_timers(&self) -> bool {
-        !self.is_drawing && !self.is_closed
-    }
-
-    /// When the last of the visits under way ends.
-    pub(super) fn last_visit_ends(&self) -> Option<Timestamp> {
-        let inside =
-            self.deadlines.iter().filter(|(ticket, _)| self.state(ticket) == Some(TicketState::Inside));
-        inside.map(|(_, until)| *until).max()
-    }
-
-    /// Notes what a ticket is from now on.
-    fn becomes(&mut self, ticket: Ticket, state: TicketState, totals: &mut Totals) {
-        let place = self.places.entry(ticket).or_insert(TicketEntry { state: TicketState::Lobby, number: 0 });
-        let (before, number) = (place.state, place.number);
-        let waits = matches!(state, TicketState::Lobby | TicketState::Waiting);
-        let state = match number {
-            _ if !waits => state,
-            0 => TicketState::Lobby,
-            _ => TicketState::Waiting,
-        };
-        place.state = state;
-        self.taken = self.taken + u32::from(takes_a_slot(state)) - u32::from(takes_a_slot(before));
-        if takes_a_slot(before) && !takes_a_slot(state) {
-            self.deadlines.remove(&ticket);
-        }
-        if state == TicketState::Waiting {
-            self.present.insert(number);
-        } else if before == TicketState::Waiting {
-            self.present.remove(&number);
-            if !self.waitlist.is_empty() {
-                self.waitlist.remove(&ticket);
-            }
-        }
-        totals.ended += u64::from(state.is_final() && !before.is_final());
-    }
-
-    fn all_become(&mut self, tickets: &[Ticket], state: TicketState, totals: &mut Totals) {
-        for ticket in tickets {
-            self.becomes(*ticket, state, totals);
+impl Pace {
+    /// A faster rate applies at once.
+    pub(super) fn policy_changed(&mut self, policy: &Policy, at: Timestamp) {
+        if let Some(per_minute) = policy.admissions_per_minute {
+            self.next_at = self.next_at.min(Timestamp(at.0.saturating_add(duration_ms(1, per_minute))));
         }
     }
 
-    /// Gives a ticket its number; who is in the lobby waits from now on.
-    fn number(&mut self, ticket: Ticket, number: u32, totals: &mut Totals) {
-        let Some(place) = self.places.get_mut(&ticket) else { return };
-        place.number = number;
-        let state = place.state;
-        self.becomes(ticket, state, totals);
+    /// How many the rate allows at `at`, and when it allows the next after `count`.
+    fn allows(&self, policy: &Policy, at: Timestamp, count: usize) -> (usize, Timestamp) {
+        let Some(per_minute) = policy.admissions_per_minute else { return (usize::MAX, at) };
+        let catch_up_ms = (BURST_MS - duration_ms(1, per_minute)).max(BATCH_MS);
+        let from = self.next_at.max(Timestamp(at.0.saturating_sub(catch_up_ms)));
+        let allowed = if at < from { 0 } else { 1 + at.ms_since(from) * i64::from(per_minute) / MINUTE_MS };
+        (
+            usize::try_from(allowed).unwrap_or(0),
+            Timestamp(from.0.saturating_add(duration_ms(count, per_minute))),
+        )
     }
+}
 
-    /// A visit, or a hold of it, lasts until `until`.
-    fn stays_until(&mut self, ticket: Ticket, until: Timestamp) {
-        if ticket != Ticket::HOUSE {
-            self.deadlines.insert(ticket, until);
-        }
-    }
-
-    /// Time was up for these.
-    fn ran_out(&self, time: Time, tickets: &[Ticket], at: Timestamp, broken: &mut Vec<Broken>) {
-        for ticket in tickets {
-            if let Some(until) = self.deadlines.get(ticket).copied().filter(|until| *until > at) {
-                broken.push(Broken::TooEarly { ticket: *ticket, time, until });
-            }
-        }
-    }
-
-    /// Forgets who was there, once nobody comes and goes any more.
-    fn rest(&mut self) {
-        if self.is_closed && self.taken == 0 {
-            (self.places, self.present) = (HashMap::new(), BTreeSet::new());
-            (self.deadlines, self.moved) = (HashMap::new(), HashMap::new());
-            self.waitlist = HashSet::new();
-        }
-    }
-
-    /// After a takeover nobody's time ends at once.
-    pub(super) fn taken_over(&mut self, at: Timestamp) {
-        let floor = at.plus_s(TAKEOVER_GRACE_S);
-        self.deadlines.values_mut().for_each(|until| *until = (*until).max(floor));
-    }
-
-    pub(super) fn see(
-        &mut self,
-        fact: Fact<'_>,
-        policy: &Policy,
-        totals: &mut Totals,
-        broken: &mut Vec<Broken>,
-    ) {
-        match fact.event {
-            Event::OpeningScheduled(event) => self.lobby.scheduled(event),
-            Event::VisitorJoined(event) => {
-                totals.joined += 1;
-                let (ticket, number, mut state) =
-                    (event.ticket, event.number.unwrap_or(0), TicketState::Lobby);
-                if number > 0 {
-                    totals.numbered += 1;
-                    let expected = self.last_number + 1;
-                    if number != expected {
-                        broken.push(Broken::Numbering { ticket, number, expected });
-                    }
-                    self.last_number = self.last_number.max(number);
-                    state = TicketState::Waiting;
-                    self.present.insert(number);
-                }
-                self.places.insert(ticket, TicketEntry { state, number });
-            }
-            Event::TicketMoved(event) => self.moved(event, totals, broken),
-            Event::LobbyClosed(event) => {
-                let lobby = self.places.iter().filter(|(_, place)| place.number == 0);
-                let staying = lobby.filter(|(_, place)| !place.state.is_final());
-                let cohort = staying.map(|(ticket, _)| *ticket).collect();
-                self.last_number = self.lobby.closed(event, cohort, broken);
-                self.is_drawing = true;
-            }
-            Event::DrawHeld(event) => {
-                let order = self.lobby.drawn(event, broken);
-                totals.drawn += order.len() as u64;
-                self.drawn(order, totals);
-                self.is_drawing = false;
-            }
-            Event::VisitorsAdmitted(event) => self.admitted(event, policy, totals, broken),
-            Event::AdmissionsExpired(event) => {
-                totals.missed += (event.away.len() + event.spent.len()) as u64;
-                self.ran_out(Time::Entry, &event.away, event.at, broken);
-                self.ran_out(Time::Entry, &event.spent, event.at, broken);
-                self.all_become(&event.away, TicketState::Away, totals);
-                self.all_become(&event.spent, TicketState::Spent, totals);
-            }
-            Event::VisitorsWentAway(event) => {
-                totals.went_away += event.tickets.len() as u64;
-                let waitlisted = event.tickets.iter().filter(|ticket| self.waitlist.contains(*ticket));
-                broken.extend(waitlisted.map(|ticket| Broken::WaitlistSkipped { ticket: *ticket }));
-                self.all_become(&event.tickets, TicketState::Away, totals);
-            }
-            Event::VisitorsReturned(event) => {
-                totals.returned += event.tickets.len() as u64;
-                self.all_become(&event.tickets, TicketState::Waiting, totals);
-            }
-            Event::VisitorEntered(event) => {
-                totals.entered += 1;
-                let (ticket, state) = (event.ticket, self.state(&event.ticket));
-                if state != Some(TicketState::Admitted) {
-                    broken.push(Broken::EnteredUnasked { ticket, state });
-                }
-                self.becomes(ticket, TicketState::Inside, totals);
-                self.stays_until(ticket, event.leave_by);
-            }
-            Event::SeatsHeld(event) => {
-                self.chose(event.ticket, broken);
-                self.stays_until(event.ticket, event.leave_by);
-            }
-            Event::HoldSwapped(event) => self.chose(event.ticket, broken),
-            Event::HoldExtended(event) => self.stays_until(event.ticket, event.leave_by),
-            Event::VisitorLeft(event) => self.becomes(event.ticket, event.state, totals),
-            Event::VisitsEnded(event) => {
-                for visit in &event.visits {
-                    if fact.is_by_timer() {
-                        self.ran_out(Time::Visit, &[visit.ticket], event.at, broken);
-                    }
-                    self.becomes(visit.ticket, visit.state, totals);
-                }
-            }
-            Event::BookingConfirmed(event) if event.visit_ended => {
-                self.becomes(event.ticket, TicketState::Done, totals);
-            }
-            Event::OpeningClosed(_) => self.is_closed = true,
-            Event::TicketsRemoved(event) => {
-                for visit in &event.visits {
-                    // Otherwise a removal could make somebody present, or let them in.
-                    if !matches!(visit.state, TicketState::Spent | TicketState::Done) {
-                        broken.push(Broken::RemovedAs { ticket: visit.ticket, state: visit.state });
-                    }
-                    self.becomes(visit.ticket, visit.state, totals);
-                }
-            }
-            Event::VisitorWaitlisted(event) => {
-                let (ticket, state) = (event.ticket, self.state(&event.ticket));
-                if state == Some(TicketState::Waiting) && policy.waitlist_enter_within_s.is_some() {
-                    self.waitlist.insert(ticket);
-                } else {
-                    broken.push(Broken::NoWaitlist { ticket, state });
-                }
-            }
-            Event::SourceRuled(_) | setup_events!() | sale_events!() | writer_events!() => return,
-        }
-        self.rest();
-    }
-
-    /// Visitors choose seats while inside and until the close. The box office may at any time.
-    fn chose(&self, ticket: Ticket, broken: &mut Vec<Broken>) {
-        let state = self.state(&ticket);
-        match state {
-            _ if ticket == Ticket::HOUSE => {}
-            Some(TicketState::Inside) if self.is_closed => broken.push(Broken::HeldAfterClose { ticket }),
-            Some(TicketState::Inside) => {}
-            _ => broken.push(Broken::HeldOutside { ticket, state }),
-        }
-    }
-
-    fn moved(&mut self, event: &TicketMoved, totals: &mut Totals, broken: &mut Vec<Broken>) {
-        let until = self.deadlines.get(&event.from).copied();
-        let number = self.places.get(&event.from).map_or(0, |place| place.number);
-        self.becomes(event.from, TicketState::Left, totals);
-        self.moved.insert(event.from, event.to);
-        self.becomes(event.to, event.state, totals);
-        if let Some(until) = until {
-            self.stays_until(event.to, until);
-        }
-        if let Some(told) = event.number {
-            if told != number {
-                broken.push(Broken::WrongNumber { ticket: event.to, told, number });
-            }
-            self.number(event.to, told, totals);
-        }
-    }
-
-    /// The lobby is numbered in the order in which it was drawn.
-    fn drawn(&mut self, order: Vec<Ticket>, totals: &mut Totals) {
-        for (number, ticket) in (1..).zip(order) {
-            self.number(ticket, number, totals);
-            let mut owner = ticket;
-            // At most all moves: a log that moves in circles must not hang us.
-            for _ in 0..self.moved.len() {
-                let Some(next) = self.moved.get(&owner) else { break };
-                owner = *next;
-            }
-            if owner != ticket {
-                self.number(owner, number, totals);
-            }
-        }
-    }
-
-    fn admitted(
-        &mut self,
-        event: &VisitorsAdmitted,
-        policy: &Policy,
-        totals: &mut Totals,
-        broken: &mut Vec<Broken>,
-    ) {
+impl Sale {
+    pub(super) fn admitted(&mut self, check: &mut Check<'_>, event: &VisitorsAdmitted) {
+        self.check_admission_size(check, event);
         for admitted in &event.admitted {
-            totals.admitted += 1;
-            let (ticket, told) = (admitted.ticket, admitted.number);
-            let number = self.places.get(&ticket).map_or(0, |place| place.number);
-            match self.state(&ticket) {
-                Some(TicketState::Waiting) if number != told => {
-                    broken.push(Broken::WrongNumber { ticket, told, number });
-                }
-                Some(TicketState::Waiting) => {}
-                state => broken.push(Broken::NotInLine { ticket, state }),
-            }
-            if let Some(first) = self.present.first().copied().filter(|first| *first < number) {
-                broken.push(Broken::Inversion { admitted: number, first });
-            }
-            if self.waitlist.contains(&ticket) {
-                let until = event.at.plus_s(policy.waitlist_enter_within_s.unwrap_or(0));
-                // Without the flag the shop would not notify them.
-                if event.enter_by < until || !event.waitlist {
-                    broken.push(Broken::WaitlistAdmission { ticket, until });
-                }
-            }
-            self.becomes(ticket, TicketState::Admitted, totals);
-            self.deadlines.insert(ticket, event.enter_by);
+            self.admit(check, event, admitted.ticket, admitted.number);
         }
-        if self.taken > policy.capacity {
-            broken.push(Broken::OverCapacity { taken: self.taken, capacity: policy.capacity });
+        let (taken, capacity) = (narrow(self.tickets.slots.len()), self.policy.capacity);
+        if taken > capacity {
+            check.broke(Broken::OverCapacity { taken, capacity });
         }
-        totals.most_in_window = totals.most_in_window.max(self.taken);
+        check.totals.most_in_window = check.totals.most_in_window.max(taken);
+        let longer_s = self.policy.waitlist_enter_within_s.filter(|_| event.waitlist).unwrap_or(0);
+        check.time("enter_by", event.enter_by, check.at.plus_s(self.policy.enter_within_s.max(longer_s)));
+        let last = event.admitted.last().map_or(0, |last| last.number);
+        self.pace.serving_number = self.pace.serving_number.max(last);
+        check.field("serving_number", &event.serving_number, &self.pace.serving_number);
+        self.pace.next_at = event.next_admission_at;
+    }
+
+    /// Staff may admit during a pause, and beyond the rate and the seats that are left. The timer admits exactly
+    /// as many as it can.
+    fn check_admission_size(&mut self, check: &mut Check<'_>, event: &VisitorsAdmitted) {
+        let (count, admits) = (event.admitted.len(), [OpeningState::Open, OpeningState::Draining]);
+        check.require(count > 0, "at least one visitor");
+        if let Some(admission) = event.admission {
+            check.actor(&[By::Operator]);
+            let is_running = admits.contains(&self.state) || self.state == OpeningState::Paused;
+            check.require(is_running, "an opening that is open, paused or draining");
+            check.time("next_admission_at", event.next_admission_at, self.pace.next_at);
+            return self.use_id(check, admission.0.as_bytes());
+        }
+        check.actor(&[By::Timer]);
+        check.require(admits.contains(&self.state), "an opening that is open or draining");
+        let last_at = self.pace.last_at.replace(check.at);
+        let is_spaced = last_at.is_none_or(|last_at| check.at.ms_since(last_at) >= BATCH_MS);
+        check.require(is_spaced, "100 ms since the last automatic admission");
+        let (allowed, next_at) = self.pace.allows(&self.policy, check.at, count);
+        check.require(count <= allowed, "room under `admissions_per_minute`");
+        check.time("next_admission_at", event.next_admission_at, next_at);
+        let free = (self.policy.capacity as usize).saturating_sub(self.tickets.slots.len());
+        let most = self.seats_for(allowed.min(free).min(MAX_MEMBERS), check.at);
+        check.require(count <= most, "a free seat for each visitor, under `only_while_seats_last`");
+        // An event has one deadline, so it ends where the waitlist begins or ends.
+        let next = self.tickets.present.values().take(most);
+        let due = next.take_while(|at| self.tickets.list[**at].is_waitlisted == event.waitlist).count();
+        check.require(count == due, "everybody whose turn it is");
+    }
+
+    fn admit(&mut self, check: &mut Check<'_>, event: &VisitorsAdmitted, ticket: Ticket, told: u32) {
+        check.totals.admitted += 1;
+        let Some(at) = self.tickets.find(&ticket) else {
+            return check.broke(Broken::NotInLine { ticket, state: None });
+        };
+        let entry = &self.tickets.list[at];
+        let number = entry.number;
+        if entry.state != TicketState::Waiting {
+            check.broke(Broken::NotInLine { ticket, state: Some(entry.state) });
+        } else if number != told {
+            check.broke(Broken::WrongNumber { ticket, told, number });
+        }
+        if let Some(first) = self.tickets.present.keys().next().copied().filter(|first| *first < number) {
+            check.broke(Broken::Inversion { admitted: number, first });
+        }
+        check.field("waitlist", &event.waitlist, &entry.is_waitlisted);
+        let until = check.at.plus_s(self.policy.waitlist_enter_within_s.unwrap_or(0));
+        // Without the flag the shop would not notify them.
+        if entry.is_waitlisted && (event.enter_by < until || !event.waitlist) {
+            check.broke(Broken::WaitlistAdmission { ticket, until });
+        }
+        self.set_state(check, at, TicketState::Admitted);
+        self.give_slot(at, ticket, event.enter_by);
+    }
+
+    pub(super) fn admissions_expired(&mut self, check: &mut Check<'_>, event: &AdmissionsExpired) {
+        check.actor(&[By::Timer]);
+        let (mut away, mut spent) = (Vec::new(), Vec::new());
+        let due = self.tickets.entering.iter().take_while(|(deadline, _)| *deadline <= check.at);
+        for (_, at) in due.take(MAX_MEMBERS) {
+            let keeps_place = u32::from(self.tickets.list[*at].misses) < self.policy.misses;
+            let list = if keeps_place { &mut away } else { &mut spent };
+            list.extend(self.tickets.slots.get(at).map(|slot| slot.ticket));
+        }
+        check.require(!away.is_empty() || !spent.is_empty(), "an admission whose time is over");
+        check.field("away", &event.away, &away);
+        check.field("spent", &event.spent, &spent);
+        for (tickets, state) in [(&event.away, TicketState::Away), (&event.spent, TicketState::Spent)] {
+            check.totals.missed += tickets.len() as u64;
+            for ticket in tickets {
+                let Some(at) = self.tickets.find(ticket) else { continue };
+                self.ran_out(check, at, Time::Entry);
+                self.set_state(check, at, state);
+                let misses = &mut self.tickets.list[at].misses;
+                *misses = misses.saturating_add(1);
+            }
+        }
+    }
+
+    fn ran_out(&self, check: &mut Check<'_>, at: u32, time: Time) {
+        if let Some(slot) = self.tickets.slots.get(&at).filter(|slot| slot.deadline > check.at) {
+            check.broke(Broken::TooEarly { ticket: slot.ticket, time, until: slot.deadline });
+        }
+    }
+
+    /// The indexes of the tickets whose presence changes.
+    fn noticed(&self, check: &mut Check<'_>, tickets: &[Ticket]) -> Vec<u32> {
+        check.actor(&[By::Timer]);
+        self.require_not_closed(check);
+        let known: Vec<u32> = tickets.iter().filter_map(|ticket| self.tickets.find(ticket)).collect();
+        check.require(!tickets.is_empty() && known.len() == tickets.len(), "tickets that joined");
+        check
+            .require(known.is_sorted_by(|one, next| one < next), "each ticket once, in the order of joining");
+        known
+    }
+
+    pub(super) fn went_away(&mut self, check: &mut Check<'_>, tickets: &[Ticket]) {
+        check.totals.went_away += tickets.len() as u64;
+        for (at, ticket) in self.noticed(check, tickets).into_iter().zip(tickets) {
+            let entry = &self.tickets.list[at];
+            check.require(entry.state == entry.when_present(), "visitors who are queueing and present");
+            if entry.is_waitlisted {
+                check.broke(Broken::WaitlistSkipped { ticket: *ticket });
+            }
+            self.set_state(check, at, TicketState::Away);
+        }
+    }
+
+    pub(super) fn came_back(&mut self, check: &mut Check<'_>, tickets: &[Ticket]) {
+        check.totals.returned += tickets.len() as u64;
+        for at in self.noticed(check, tickets) {
+            let entry = &self.tickets.list[at];
+            check.require(entry.state == TicketState::Away, "visitors who are away");
+            self.set_state(check, at, entry.when_present());
+        }
+    }
+
+    pub(super) fn waitlisted(&mut self, check: &mut Check<'_>, ticket: Ticket) {
+        check.actor(&[By::visitor(&ticket)]);
+        self.require_not_closed(check);
+        check.require(self.seats_for(1, check.at) == 0, "that no seat is left");
+        let state = self.tickets.state(&ticket);
+        let may = state == Some(TicketState::Waiting) && self.policy.waitlist_enter_within_s.is_some();
+        let Some(at) = self.tickets.find(&ticket).filter(|_| may) else {
+            return check.broke(Broken::NoWaitlist { ticket, state });
+        };
+        let was_listed = std::mem::replace(&mut self.tickets.list[at].is_waitlisted, true);
+        check.require(!was_listed, "a visitor who is not on the waitlist yet");
+    }
+
+    pub(super) fn entered(&mut self, check: &mut Check<'_>, event: &VisitorEntered) -> Option<()> {
+        check.totals.entered += 1;
+        let (ticket, at) = (event.ticket, self.tickets.find(&event.ticket));
+        if !(check.is_legacy && check.by == By::Merchant) {
+            check.actor(&[By::visitor(&ticket)]);
+        }
+        self.require_not_closed(check);
+        check.time("leave_by", event.leave_by, check.at.plus_s(self.policy.stay_for_s));
+        let state = at.map(|at| self.tickets.list[at].state);
+        if state != Some(TicketState::Admitted) {
+            check.broke(Broken::EnteredUnasked { ticket, state });
+        }
+        self.set_state(check, at?, TicketState::Inside);
+        self.give_slot(at?, ticket, event.leave_by);
+        Some(())
+    }
+
+    pub(super) fn left(&mut self, check: &mut Check<'_>, event: &VisitorLeft) -> Option<()> {
+        check.actor(&[By::visitor(&event.ticket)]);
+        let at = check.need(self.tickets.find(&event.ticket), "a ticket that joined")?;
+        let visit = EndedVisit { ticket: event.ticket, state: event.state, released: event.released.clone() };
+        self.end_visit(check, at, &visit, TicketState::Left, &self.held_by(at).in_visit.clone());
+        Some(())
+    }
+
+    pub(super) fn visits_ended(&mut self, check: &mut Check<'_>, event: &VisitsEnded) {
+        let listed: Vec<Ticket> = event.visits.iter().map(|visit| visit.ticket).collect();
+        let by_timer = check.by == By::Timer;
+        if by_timer {
+            let due = self.tickets.leaving.iter().take_while(|(deadline, _)| *deadline <= check.at);
+            let due = one_batch(due, |(_, at)| self.members(&self.held_by(*at).in_visit));
+            let due: Vec<_> =
+                due.iter().filter_map(|(_, at)| Some(self.tickets.slots.get(at)?.ticket)).collect();
+            check.require(!due.is_empty(), "a visit whose time is over");
+            check.field("visits", &listed, &due);
+        } else {
+            check.require(listed.len() == 1, "exactly one visit, unless a timer ends it");
+            // A shop ends the visits of its customers, and the gate, as an operator, those that are idle.
+            listed.iter().for_each(|ticket| check.actor(&[By::visitor(ticket), By::Merchant, By::Operator]));
+        }
+        for visit in &event.visits {
+            let Some(at) = check.need(self.tickets.find(&visit.ticket), "a ticket that joined") else {
+                continue;
+            };
+            check.require(self.tickets.visit(at).is_some(), "a visitor who is inside");
+            if by_timer {
+                self.ran_out(check, at, Time::Visit);
+            }
+            let without_booking = if by_timer { TicketState::Spent } else { TicketState::Left };
+            self.end_visit(check, at, visit, without_booking, &self.held_by(at).in_visit.clone());
+        }
+    }
+
+    /// How much of an event's room a visit with these holds takes.
+    pub(super) fn members(&self, holds: &[u32]) -> usize {
+        1 + holds.iter().map(|hold| 1 + self.holds.list[*hold].seats.len()).sum::<usize>()
+    }
+
+    /// A ticket ends, and must release exactly `holds`.
+    pub(super) fn end_visit(
+        &mut self,
+        check: &mut Check<'_>,
+        at: u32,
+        visit: &EndedVisit,
+        without_booking: TicketState,
+        holds: &[u32],
+    ) {
+        check.require(!self.tickets.list[at].state.is_final(), "a ticket that has not ended");
+        let state = if self.tickets.booked(at) > 0 { TicketState::Done } else { without_booking };
+        if !(self.counts_by_ticket(check, at) && visit.state == without_booking) {
+            check.field("state", &visit.state, &state);
+        }
+        let listed: Vec<_> = visit.released.iter().map(|released| released.hold).collect();
+        check.field("released", &listed, &holds.iter().map(|hold| self.holds.list[*hold].id).collect());
+        for released in &visit.released {
+            self.give_back(check, released, HoldState::Released);
+        }
+        self.set_state(check, at, if visit.state.is_final() { visit.state } else { state });
+    }
+
+    /// Release 0.1.0 ignored what a person had booked with an earlier ticket.
+    pub(super) fn counts_by_ticket(&self, check: &Check<'_>, at: u32) -> bool {
+        check.is_legacy && self.tickets.list[at].person != at
     }
 }

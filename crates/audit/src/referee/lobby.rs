@@ -1,62 +1,101 @@
 //! The lobby's end and its draw, computed again from what was published.
 
+use hashbrown::HashMap;
 use usher_events::event::{Beacon, DrawHeld, LobbyClosed, OpeningScheduled};
 use usher_events::ids::{Hash, Ticket};
+use usher_events::states::OpeningState;
 
 use super::Broken;
+use super::check::{By, Check, narrow};
+use super::sale::Sale;
 use crate::draw;
+
+/// When round 0 of drand's quicknet would have come out, and the time between rounds.
+const ROUND_0_MS: i128 = 1_692_803_364_000;
+const ROUND_MS: i128 = 3_000;
 
 /// What the draw rests on.
 #[derive(Debug, Default)]
 pub(super) struct Lobby {
-    commitment: Option<Hash>,
-    beacon: Option<Beacon>,
-    cohort: Vec<Ticket>,
+    pub(super) commitment: Hash,
+    pub(super) beacon: Option<Beacon>,
+    /// Everybody who joined the lobby; once it has closed, the cohort.
+    pub(super) tickets: Vec<Ticket>,
+    /// Which ticket took over which place before it had a number.
+    pub(super) moved: HashMap<u32, u32>,
     root: Hash,
+    pub(super) is_drawn: bool,
+}
+
+impl Sale {
+    pub(super) fn lobby_closed(&mut self, check: &mut Check<'_>, event: &LobbyClosed) {
+        check.actor(&[By::Timer]);
+        check.require(self.state == OpeningState::Scheduled, "a lobby that is open");
+        check.require(self.announced.opens_at <= check.at, "that the opening time has come");
+        let cohort = &mut self.lobby.tickets;
+        cohort.retain(|ticket| self.tickets.state(ticket).is_some_and(|state| !state.is_final()));
+        cohort.sort_unstable();
+        let (root, count) = (draw::root_of(cohort), narrow(cohort.len()));
+        if (event.cohort_root, event.count) != (root, count) {
+            check.broke(Broken::Lobby { told: event.cohort_root, told_count: event.count, root, count });
+        }
+        self.lobby.root = event.cohort_root;
+        self.tickets.last_number = self.tickets.last_number.max(count);
+        self.state = OpeningState::Drawing;
+    }
+
+    pub(super) fn draw_held(&mut self, check: &mut Check<'_>, event: &DrawHeld) {
+        let lobby = &mut self.lobby;
+        // Staff may deliver the beacon's round when the writer cannot fetch it.
+        check.actor(if lobby.beacon.is_some() { &[By::Timer, By::Operator] } else { &[By::Timer] });
+        check.require(
+            self.state == OpeningState::Drawing && !lobby.is_drawn,
+            "a closed lobby that was not drawn",
+        );
+        if !draw::opens(&event.seed, &lobby.commitment) {
+            check.broke(Broken::Seed);
+        }
+        if let Err(fault) = lobby.beacon_is_named(event) {
+            check.broke(Broken::Beacon { fault });
+        }
+        let beacon = event.beacon.as_ref().map(|value| &value.randomness);
+        let order = draw::order_of(&event.seed, &lobby.root, beacon, std::mem::take(&mut lobby.tickets));
+        let root = draw::root_of(&order);
+        if root != event.order_root {
+            check.broke(Broken::DrawnOrder { told: event.order_root, root });
+        }
+        check.totals.drawn += order.len() as u64;
+        let moved = std::mem::take(&mut lobby.moved);
+        lobby.is_drawn = true;
+        for (number, ticket) in (1..).zip(&order) {
+            // A place moves only to a newer ticket, so this ends.
+            for at in std::iter::successors(self.tickets.find(ticket), |at| moved.get(at).copied()) {
+                self.tickets.give_number(at, number);
+            }
+        }
+    }
 }
 
 impl Lobby {
-    pub(super) fn scheduled(&mut self, event: &OpeningScheduled) {
-        self.commitment = Some(event.seed_commitment);
+    pub(super) fn scheduled(&mut self, check: &mut Check<'_>, event: &OpeningScheduled) {
+        self.commitment = event.seed_commitment;
         self.beacon.clone_from(&event.beacon);
+        let is_real = |beacon: &Beacon| {
+            beacon.source == "drand-quicknet"
+                && beacon.round > 0
+                && i128::from(beacon.round_at.0) == ROUND_0_MS + i128::from(beacon.round) * ROUND_MS
+        };
+        check.require(
+            event.beacon.as_ref().is_none_or(is_real),
+            "a round of drand's quicknet with its true time",
+        );
     }
 
-    /// The lobby closed with these in it; how many they were.
-    pub(super) fn closed(
-        &mut self,
-        event: &LobbyClosed,
-        mut cohort: Vec<Ticket>,
-        broken: &mut Vec<Broken>,
-    ) -> u32 {
-        cohort.sort_unstable();
-        let count = u32::try_from(cohort.len()).unwrap_or(u32::MAX);
-        let root = draw::root_of(&cohort);
-        if (event.cohort_root, event.count) != (root, count) {
-            let (told, told_count) = (event.cohort_root, event.count);
-            broken.push(Broken::Lobby { told, told_count, root, count });
-        }
-        (self.cohort, self.root) = (cohort, event.cohort_root);
-        count
+    pub(super) fn forget_tickets(&mut self) {
+        (self.tickets, self.moved) = (Vec::new(), HashMap::new());
     }
 
-    /// Draws again; who is in which place then.
-    pub(super) fn drawn(&mut self, event: &DrawHeld, broken: &mut Vec<Broken>) -> Vec<Ticket> {
-        if self.commitment.is_some_and(|commitment| !draw::opens(&event.seed, &commitment)) {
-            broken.push(Broken::Seed);
-        }
-        if let Err(fault) = self.beacon_is_named(event) {
-            broken.push(Broken::Beacon { fault });
-        }
-        let beacon = event.beacon.as_ref().map(|value| &value.randomness);
-        let order = draw::order_of(&event.seed, &self.root, beacon, std::mem::take(&mut self.cohort));
-        let root = draw::root_of(&order);
-        if root != event.order_root {
-            broken.push(Broken::DrawnOrder { told: event.order_root, root });
-        }
-        order
-    }
-
-    /// The random number is the signed one of the round that was named before.
+    /// The beacon's value is the signed one of the announced round.
     fn beacon_is_named(&self, event: &DrawHeld) -> Result<(), String> {
         match (&self.beacon, &event.beacon) {
             (None, None) => Ok(()),
@@ -64,11 +103,11 @@ impl Lobby {
                 draw::is_signed(named, value)
             }
             (Some(named), Some(value)) => Err(format!(
-                "round {} of {} was taken, and round {} of {} was named",
+                "round {} of {} was used, but round {} of {} was announced",
                 value.round, value.source, named.round, named.source
             )),
-            (Some(_), None) => Err("one was named, and none was taken".to_owned()),
-            (None, Some(_)) => Err("none was named, and one was taken".to_owned()),
+            (Some(_), None) => Err("one was announced, but none was used".to_owned()),
+            (None, Some(_)) => Err("none was announced, but one was used".to_owned()),
         }
     }
 }

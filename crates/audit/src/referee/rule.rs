@@ -53,15 +53,15 @@ impl Rule {
     /// The promise.
     pub fn says(self) -> &'static str {
         match self {
-            Self::Draw => "the lobby's order is drawn by lot, from what was published",
-            Self::Numbers => "whoever comes later stands behind the lobby, in order of coming",
-            Self::Order => "nobody is let in before a present visitor with a smaller number",
-            Self::Capacity => "never more than the capacity are admitted or inside",
-            Self::Entry => "only who was let in chooses seats",
+            Self::Draw => "the lobby's order is drawn at random from published data",
+            Self::Numbers => "later visitors queue behind the lobby, in order of arrival",
+            Self::Order => "nobody is admitted before a present visitor with a smaller number",
+            Self::Capacity => "the number of visitors admitted or inside never exceeds the capacity",
+            Self::Entry => "only admitted visitors choose seats",
             Self::Seats => "no seat has two holders",
             Self::Shares => "nobody books more seats than one person may have",
             Self::Payments => "each payment is settled once, and as the rules say",
-            Self::Deadlines => "nobody's time ends before they were told",
+            Self::Deadlines => "nobody's time ends before their deadline",
             Self::Joins => "joins follow the rules for claims, sources and rejoining",
             Self::Removals => "only operators remove tickets, with a reason, and the holds are released",
             Self::Returns => "returned seats are withheld as the policy requires",
@@ -88,23 +88,25 @@ pub enum Time {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, thiserror::Error)]
 #[serde(tag = "what", rename_all = "kebab-case")]
 pub enum Broken {
-    #[error("the lobby's fingerprint is told as {told} of {told_count}, and is {root} of {count}")]
+    #[error(
+        "the lobby is recorded with hash {told} and {told_count} tickets, but has hash {root} and {count} tickets"
+    )]
     Lobby { told: Hash, told_count: u32, root: Hash, count: u32 },
     #[error("the seed is not the one that was promised when the sale was announced")]
     Seed,
-    #[error("the public random number: {fault}")]
+    #[error("invalid beacon value: {fault}")]
     Beacon { fault: String },
-    #[error("the drawn order's fingerprint is told as {told}, and is {root}")]
+    #[error("the drawn order is recorded with hash {told}, but has hash {root}")]
     DrawnOrder { told: Hash, root: Hash },
-    #[error("ticket {ticket} got number {number}, and {expected} was the next")]
+    #[error("ticket {ticket} got number {number}, but the next number was {expected}")]
     Numbering { ticket: Ticket, number: u32, expected: u32 },
     #[error("number {admitted} was admitted before {first}, who was present")]
     Inversion { admitted: u32, first: u32 },
     #[error("ticket {ticket} was admitted while it was {}", name(state))]
     NotInLine { ticket: Ticket, state: Option<TicketState> },
-    #[error("ticket {ticket} is told to have number {told}, and has number {number}")]
+    #[error("ticket {ticket} is recorded with number {told}, but has number {number}")]
     WrongNumber { ticket: Ticket, told: u32, number: u32 },
-    #[error("{taken} were admitted or inside, and the capacity was {capacity}")]
+    #[error("{taken} visitors were admitted or inside, but the capacity was {capacity}")]
     OverCapacity { taken: u32, capacity: u32 },
     #[error("ticket {ticket} entered while it was {}", name(state))]
     EnteredUnasked { ticket: Ticket, state: Option<TicketState> },
@@ -112,21 +114,24 @@ pub enum Broken {
     HeldOutside { ticket: Ticket, state: Option<TicketState> },
     #[error("seat {seat} of {showing} was given to hold {hold} while {other} had it")]
     SeatTwice { showing: ShowingId, seat: SeatId, hold: HoldId, other: HoldId },
-    #[error("seat {seat} of {showing} was given to hold {hold}, and is not for sale")]
+    #[error("seat {seat} of {showing} was given to hold {hold}, but was not for sale")]
     NotForSale { showing: ShowingId, seat: SeatId, hold: HoldId },
-    #[error("seat {seat} of {showing} was given back by hold {hold}, which had it not")]
+    #[error("seat {seat} of {showing} was released by hold {hold}, which did not have it")]
     NotTheirs { showing: ShowingId, seat: SeatId, hold: HoldId },
     #[error("seat {seat} of {showing} was taken from hold {hold} by a change of the hall")]
     SeatLost { showing: ShowingId, seat: SeatId, hold: HoldId },
-    #[error("the person with ticket {ticket} has {booked} seats booked, and {max_seats} are the most")]
+    #[error("the person with ticket {ticket} has {booked} seats booked, but the limit is {max_seats}")]
     MoreThanTheirShare { ticket: Ticket, booked: u32, max_seats: u32 },
     #[error("payment {payment} of hold {hold} was settled twice")]
     SettledTwice { hold: HoldId, payment: PaymentReference },
     #[error("hold {hold} was booked with payment {payment} while it was {}", name(state))]
     NotBookable { hold: HoldId, payment: PaymentReference, state: Option<HoldState> },
-    #[error("payment {payment} of hold {hold} must go back for the reason {}, which is not so", name(reason))]
+    #[error(
+        "payment {payment} of hold {hold} was refused with the reason {}, which did not apply",
+        name(reason)
+    )]
     RefusedPayment { hold: HoldId, payment: PaymentReference, reason: RefundReason },
-    #[error("ticket {ticket} had time until {until}, and lost it before")]
+    #[error("ticket {ticket} had time until {until}, but lost it earlier")]
     TooEarly { ticket: Ticket, time: Time, until: Timestamp },
     #[error("ticket {ticket} held seats after the close")]
     HeldAfterClose { ticket: Ticket },
@@ -143,7 +148,7 @@ pub enum Broken {
     NoClaim { ticket: Ticket },
     #[error("ticket {ticket} joined although the same person's ticket {earlier} was {}", name(state))]
     JoinedAgain { ticket: Ticket, earlier: Ticket, state: Option<TicketState> },
-    #[error("source {from} has {tickets} live tickets, and the limit is {max_tickets}")]
+    #[error("source {from} has {tickets} live tickets, but the limit is {max_tickets}")]
     SourceLimit { from: Source, tickets: u32, max_tickets: u32 },
     #[error("ticket {ticket} joined from the blocked source {from}")]
     SourceBlocked { ticket: Ticket, from: Source },
@@ -169,22 +174,30 @@ pub enum Broken {
     PhaseNotAnnounced,
     #[error("the phase that was announced for {starts_at} had not started")]
     PhaseLate { starts_at: Timestamp },
-    #[error("it does not follow from the record before it: one of the two was changed")]
+    #[error("{event} was not possible: it requires {requires}")]
+    Precondition { event: &'static str, requires: &'static str },
+    #[error("{event} has `{field}` {found}, but it must be {expected}")]
+    Field { event: &'static str, field: &'static str, found: String, expected: String },
+    #[error("{event} was caused by {actor}, who may not do that")]
+    Actor { event: &'static str, actor: String },
+    #[error("the record's hash does not follow from the previous record: one of the two was changed")]
     Changed,
     #[error(
-        "it is record {seq} of its opening, and {expected} was the next: records are missing or were put in"
+        "this is record {seq} of its opening, but {expected} was expected: records were removed or inserted"
     )]
     Missing { seq: u64, expected: u64 },
-    #[error("it follows from the record at {void}, which a replaced writer wrote and which must not count")]
+    #[error(
+        "the record follows the one at offset {void}, which a replaced writer wrote and which must be ignored"
+    )]
     Obeyed { void: Offset },
-    #[error("it is of {at}, and the one before it of {before}")]
+    #[error("the record is dated {at}, before the previous record at {before}")]
     WentBack { at: Timestamp, before: Timestamp },
     #[error(
-        "before this position it had {told_seq} records and the chain value {told}, as somebody was told \
-         then, and has {seq} and {chain}: the log was rewritten"
+        "a checkpoint or receipt shows {told_seq} records with chain value {told} at this position, but the \
+         log has {seq} with {chain}: the log was rewritten"
     )]
     Rewritten { told_seq: u64, told: Hash, seq: u64, chain: Hash },
-    #[error("somebody was told of {told_seq} records before this position, and the log ends earlier")]
+    #[error("a checkpoint or receipt shows {told_seq} records at this position, but the log ends earlier")]
     CutOff { told_seq: u64 },
 }
 
@@ -225,6 +238,7 @@ impl Broken {
                 Rule::Returns
             }
             Self::PhaseNotAnnounced | Self::PhaseLate { .. } => Rule::Phases,
+            Self::Precondition { .. } | Self::Field { .. } | Self::Actor { .. } => Rule::Events,
             Self::Changed
             | Self::Missing { .. }
             | Self::Obeyed { .. }

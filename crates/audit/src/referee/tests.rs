@@ -1,4 +1,6 @@
-//! Histories that keep every rule, and histories that break one.
+//! Histories that keep the named rules, and histories that break one.
+//!
+//! Their events are sketches, so findings under `Rule::Events` are ignored. `tests/mutants` covers those.
 
 use serde_json::json;
 use usher_events::draw::{commitment, drawn_order, merkle_root};
@@ -7,7 +9,7 @@ use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use super::{Broken, Fact, Referee, Totals};
+use super::{Broken, Fact, Referee, Rule, Totals, Violation};
 
 mod seats;
 
@@ -48,7 +50,11 @@ fn announced() -> Event {
 fn broken(events: impl IntoIterator<Item = Event>) -> Vec<(u64, Broken)> {
     let referee = seen(events);
     assert_eq!(referee.broken(), referee.violations().len() as u64);
-    referee.violations().iter().map(|violation| (violation.offset, violation.broken.clone())).collect()
+    named(&referee).into_iter().map(|violation| (violation.offset, violation.broken)).collect()
+}
+
+fn named(referee: &Referee) -> Vec<Violation> {
+    referee.violations().iter().filter(|violation| violation.broken.rule() != Rule::Events).cloned().collect()
 }
 
 fn capacity(capacity: u32) -> Event {
@@ -116,7 +122,7 @@ fn a_line_that_is_admitted_in_order_breaks_nothing() {
             admitted(&[(BEN, 2)]),
         ],
     ));
-    assert_eq!(referee.violations(), []);
+    assert_eq!(named(&referee), []);
     let totals = Totals {
         joined: 3,
         numbered: 3,
@@ -277,7 +283,7 @@ fn openings_are_judged_apart_and_a_violation_says_where_it_is() {
     see(&mut referee, 2, "concert", &house(1));
     see(&mut referee, 3, "play", &house(2));
     see(&mut referee, 4, "play", &house(3));
-    let said: Vec<String> = referee.violations().iter().map(ToString::to_string).collect();
+    let said: Vec<String> = named(&referee).iter().map(ToString::to_string).collect();
     assert_eq!(said.len(), 1);
     assert!(said[0].starts_with("offset 4, opening play: seat G7 of evening"), "{}", said[0]);
 }
@@ -285,5 +291,5 @@ fn openings_are_judged_apart_and_a_violation_says_where_it_is() {
 #[test]
 fn all_violations_are_counted_and_only_the_first_are_kept() {
     let referee = seen((1..=1_502).map(|id| seats::held_by(Ticket::HOUSE, id, &["G7"])));
-    assert_eq!((referee.broken(), referee.violations().len()), (1_501, 1_000));
+    assert_eq!((referee.broken_of(Rule::Seats), referee.violations().len()), (1_501, 1_000));
 }

@@ -46,7 +46,7 @@ fn a_changed_byte_is_found_where_it_stands() {
     change(&mut log, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
     let (rules, said) = broken(&log);
     assert_eq!(rules, [Rule::Unchanged]);
-    assert!(said.contains("it does not follow from the record before it"), "{said}");
+    assert!(said.contains("does not follow from the previous record"), "{said}");
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn a_removed_record_is_found_whether_or_not_the_others_close_ranks() {
     }
     let (rules, said) = broken(&log);
     assert!(rules.contains(&Rule::Unchanged), "{rules:?} without {removed:?}");
-    assert!(said.contains("records are missing or were put in"), "{said}");
+    assert!(said.contains("records were removed or inserted"), "{said}");
 }
 
 #[test]
@@ -110,7 +110,7 @@ fn a_replaced_writer_that_is_obeyed_is_found_and_named() {
     log[takeover + 2].record.headers.tenure = named(5_000, takeover as u64 + 1);
     let (rules, said) = broken(&log);
     assert_eq!(rules, [Rule::Unchanged], "{said}");
-    assert!(said.contains(&format!("the record at {takeover}, which a replaced writer wrote")), "{said}");
+    assert!(said.contains(&format!("at offset {takeover}, which a replaced writer wrote")), "{said}");
 }
 
 #[test]
@@ -129,7 +129,10 @@ fn a_lobby_that_somebody_was_left_out_of_is_found() {
 #[test]
 fn a_number_out_of_turn_is_found() {
     let (rules, said) = rewritten("VisitorJoined", 4, |event| event["number"] = json!(9));
-    assert!(rules.contains(&Rule::Numbers) && said.contains("got number 9, and 5 was the next"), "{said}");
+    assert!(
+        rules.contains(&Rule::Numbers) && said.contains("got number 9, but the next number was 5"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -166,7 +169,8 @@ fn a_second_holder_is_found() {
 #[test]
 fn one_seat_too_many_is_found() {
     let (rules, said) = rewritten("OpeningScheduled", 0, |event| event["policy"]["max_seats"] = json!(1));
-    assert_eq!(rules, [Rule::Shares], "{said}");
+    assert_eq!(rules, [Rule::Shares, Rule::Events], "{said}");
+    assert!(said.ends_with("SeatsHeld was not possible: it requires room under `max_seats`"), "{said}");
 }
 
 #[test]
@@ -181,7 +185,8 @@ fn a_payment_that_is_settled_twice_is_found() {
 fn a_hold_that_ends_too_early_is_found() {
     let later = crate::house::OPENS.plus_s(101).0;
     let (rules, said) = rewritten("SeatsHeld", 1, |event| event["expires_at"] = json!(later));
-    assert_eq!(rules, [Rule::Deadlines], "{said}");
+    assert_eq!(rules, [Rule::Deadlines, Rule::Events], "{said}");
+    assert!(said.contains("SeatsHeld has `expires_at` \"2026-12-15T11:01:41Z\", but it must be"), "{said}");
 }
 
 #[test]

@@ -221,7 +221,7 @@ fn a_person_whose_showing_was_cancelled_may_rejoin_without_the_policy() {
     join(&mut house, 2, Some(ANN), None);
     assert_eq!(found(house.log.clone()), [""; 0]);
     change(&mut house.log, "ShowingChanged", 0, |event| event["showing"]["cancelled"] = json!(false));
-    assert_eq!(found(house.log), ["joined-again"]);
+    assert_eq!(found(house.log), ["precondition", "precondition", "joined-again"]);
 }
 
 #[test]

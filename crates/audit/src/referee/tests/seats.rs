@@ -231,7 +231,12 @@ fn a_takeover_gives_everybody_half_a_minute() {
         referee.taken_over(0, AT);
         referee.taken_over(1, AT.plus_s(60));
         see(&mut referee, 9, "concert", &later(ended.clone(), seconds));
-        assert_eq!(referee.broken(), early, "after {seconds} s: {:?}", referee.violations());
+        assert_eq!(
+            referee.broken_of(Rule::Deadlines),
+            early,
+            "after {seconds} s: {:?}",
+            referee.violations()
+        );
     }
 }
 

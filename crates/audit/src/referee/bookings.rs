@@ -1,0 +1,329 @@
+//! What happens to a booking: cancellations, moves, check-ins and new codes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::BuildHasher;
+
+use hashbrown::{HashMap, HashSet};
+use usher_events::event::{
+    BookingCancelled, BookingConfirmed, BookingMoved, CheckInUndone, CheckedIn, CodeReplaced,
+};
+use usher_events::ids::{
+    BookingId, CheckInId, HoldId, PaymentReference, RefundId, SeatId, ShowingId, Ticket,
+};
+use usher_events::prices::Fares;
+use usher_events::reference::BookingReference;
+use usher_events::time::Timestamp;
+
+use super::check::{By, Check, narrow};
+use super::list::{Keyed, List};
+use super::payments::are_same;
+use super::sale::Sale;
+use super::seats::{BLOCKED, FREE};
+
+const MAX_DOOR_CHARS: usize = 60;
+
+/// A booking, also after its cancellation. Its owner, showing and payment are those of its hold.
+#[derive(Debug)]
+pub(super) struct Booking {
+    pub(super) id: BookingId,
+    pub(super) hold: u32,
+    /// Those that are still booked.
+    pub(super) seats: Box<[u32]>,
+    /// False if its visitor confirmed it.
+    is_paid: bool,
+    details: Option<Box<Details>>,
+}
+
+/// What most bookings lack until the day of the showing.
+#[derive(Debug, Clone)]
+struct Details {
+    fares: Fares,
+    cancelled: Vec<SeatId>,
+    /// For each seat that it was moved from, where that guest sits now.
+    moved: BTreeMap<SeatId, SeatId>,
+    check_ins: Vec<CheckIn>,
+}
+
+static NO_DETAILS: Details = Details {
+    fares: Fares(BTreeMap::new()),
+    cancelled: Vec::new(),
+    moved: BTreeMap::new(),
+    check_ins: Vec::new(),
+};
+
+#[derive(Debug, Clone)]
+struct CheckIn {
+    id: CheckInId,
+    door: String,
+    entered_at: Timestamp,
+    /// Empty for the whole booking.
+    seats: Vec<SeatId>,
+}
+
+impl Booking {
+    fn details(&self) -> &Details {
+        self.details.as_deref().unwrap_or(&NO_DETAILS)
+    }
+
+    fn details_mut(&mut self) -> &mut Details {
+        self.details.get_or_insert_with(|| Box::new(NO_DETAILS.clone()))
+    }
+}
+
+impl Keyed for Booking {
+    fn key(&self) -> &[u8; 16] {
+        self.id.0.as_bytes()
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Bookings {
+    pub(super) list: List<Booking>,
+    /// Those that a timer must cancel, because their showing was cancelled.
+    pub(super) called_off: BTreeSet<BookingId>,
+    /// How many booking references were given.
+    references: u64,
+    /// Payments that booked nothing: the hold's index and the hash of the reference.
+    pub(super) refused: HashSet<(u32, u64)>,
+    /// Refunds that were not paid yet, with the owner's index and the hash of the payment reference.
+    pub(super) owed: HashMap<RefundId, (u32, u64)>,
+}
+
+impl Sale {
+    pub(super) fn add_booking(
+        &mut self,
+        check: &mut Check<'_>,
+        event: &BookingConfirmed,
+        hold: u32,
+        seats: Box<[u32]>,
+    ) {
+        self.require_new(check, event.booking.0.as_bytes());
+        self.give_reference(check, event.reference.as_ref());
+        if self.bookings.list.find(event.booking.0.as_bytes()).is_none() {
+            let is_paid = !check.by.is_visitor();
+            let at =
+                self.bookings.list.push(Booking { id: event.booking, hold, seats, is_paid, details: None });
+            if !event.fares.is_empty() {
+                self.bookings.list[at].details_mut().fares = event.fares.clone();
+            }
+        }
+    }
+
+    fn give_reference(&mut self, check: &mut Check<'_>, reference: Option<&String>) {
+        let expected = BookingReference::nth(&self.lobby.commitment, self.bookings.references).to_string();
+        self.bookings.references += 1;
+        if reference.is_some() || !check.is_legacy {
+            check.field("reference", &reference, &Some(&expected));
+        }
+    }
+
+    /// The booking that an event names, whose owner, showing and payment it must repeat.
+    fn booking(
+        &self,
+        check: &mut Check<'_>,
+        (booking, ticket, showing): (BookingId, &Ticket, &ShowingId),
+        payment: Option<&PaymentReference>,
+    ) -> Option<u32> {
+        let at = check.need(self.bookings.list.find(booking.0.as_bytes()), "a booking that exists")?;
+        let hold = &self.holds.list[self.bookings.list[at].hold];
+        self.tickets.require_owner(check, hold.owner, ticket);
+        check.field("showing", showing, self.seats.shown(hold.showing).id());
+        let is_its_own = |payment| self.hasher.hash_one(payment) == hold.payment;
+        check.require(payment.is_none_or(is_its_own), "the reference of its payment");
+        Some(at)
+    }
+
+    fn require_standing(&self, check: &mut Check<'_>, booking: &Booking) {
+        let stands = !booking.seats.is_empty() && !self.bookings.called_off.contains(&booking.id);
+        check.require(stands, "a booking that is not cancelled");
+    }
+
+    /// Checks that the seats which a booking gives back are its own.
+    fn check_booked(&self, check: &mut Check<'_>, booking: BookingId, showing: &ShowingId, seats: &[SeatId]) {
+        let hold = self.bookings.list.find(booking.0.as_bytes()).map(|at| self.bookings.list[at].hold);
+        self.check_theirs(check, hold.map_or(HoldId(booking.0), |at| self.holds.list[at].id), showing, seats);
+    }
+
+    pub(super) fn booking_cancelled(
+        &mut self,
+        check: &mut Check<'_>,
+        event: &BookingCancelled,
+    ) -> Option<()> {
+        self.check_booked(check, event.booking, &event.showing, &event.freed);
+        let named = (event.booking, &event.ticket, &event.showing);
+        let at = self.booking(check, named, Some(&event.payment_reference))?;
+        let booking = &self.bookings.list[at];
+        let (hold_at, hold) = (booking.hold, &self.holds.list[booking.hold]);
+        let (owner, showing, payment) = (hold.owner, hold.showing, hold.payment);
+        let shown = self.seats.shown(showing);
+        self.check_canceller(check, event, booking);
+        check.text(event.blocked.as_ref());
+        let is_freed = |seat: &u32| event.freed.contains(shown.hall.id(*seat));
+        let (freed, remaining): (Vec<u32>, Vec<u32>) = booking.seats.iter().copied().partition(is_freed);
+        check.require(
+            freed.len() == 1 || !freed.is_empty() && remaining.is_empty(),
+            "one booked seat, or all",
+        );
+        check.field("freed", &event.freed, &shown.hall.ids(&freed));
+        check.field("remaining", &event.remaining, &shown.hall.ids(&remaining));
+        check.field("fares", &event.fares, &booking.details().fares);
+        let is_free = shown.total(hold, &event.freed, &event.fares).is_some_and(|total| total.amount == 0);
+        // Releases 0.1.0 and 0.2.0 owed a refund for every cancellation.
+        if event.unpaid || !check.is_legacy {
+            check.field("unpaid", &event.unpaid, &(!booking.is_paid || is_free));
+        }
+
+        self.vacate(hold_at, &freed, if event.blocked.is_some() { BLOCKED } else { FREE });
+        self.note_cancelled(showing, &freed);
+        let person = self.tickets.person_mut(owner);
+        person.booked = person.booked.saturating_sub(u16::try_from(freed.len()).unwrap_or(u16::MAX));
+        if !event.unpaid {
+            let refund = RefundId { booking: event.booking, seats_left: narrow(remaining.len()) };
+            self.bookings.owed.insert(refund, (owner, payment));
+        }
+        if remaining.is_empty() {
+            self.bookings.called_off.remove(&event.booking);
+        }
+        let booking = &mut self.bookings.list[at];
+        booking.seats = remaining.into();
+        let details = booking.details_mut();
+        details.fares = event.fares.only(&event.remaining);
+        details.cancelled.extend_from_slice(&event.freed);
+        Some(())
+    }
+
+    fn check_canceller(&self, check: &mut Check<'_>, event: &BookingCancelled, booking: &Booking) {
+        let hold = &self.holds.list[booking.hold];
+        match check.by {
+            _ if event.blocked.is_some() => check.actor(&[By::Operator]),
+            By::Timer => check.require(
+                self.bookings.called_off.first() == Some(&booking.id) && event.remaining.is_empty(),
+                "the next whole booking of a cancelled showing, if a timer cancels it",
+            ),
+            By::Visitor(name) => {
+                let person = self.tickets.list[hold.owner].person;
+                if !self.people.later_tickets.contains(&(person, name)) {
+                    check.actor(&[By::Visitor(self.tickets.list[person].prefix())]);
+                }
+                let until = self.policy.cancel_until(self.seats.shown(hold.showing).showing.starts_at);
+                check
+                    .require(until.is_some_and(|until| check.at < until), "time left under `cancel_until_s`");
+                let is_in = |known: &CheckIn| {
+                    known.seats.is_empty() || known.seats.iter().any(|seat| event.freed.contains(seat))
+                };
+                // Release 0.2.0 let visitors cancel after their check-in.
+                let is_used = booking.details().check_ins.iter().any(is_in) && !check.is_legacy;
+                check.require(!is_used, "seats that are not checked in");
+            }
+            By::Operator | By::Merchant | By::Unknown => check.actor(&[By::Operator, By::Merchant]),
+        }
+    }
+
+    pub(super) fn booking_moved(&mut self, check: &mut Check<'_>, event: &BookingMoved) -> Option<()> {
+        check.actor(&[By::Operator]);
+        check.text(event.blocked.as_ref());
+        self.check_booked(check, event.booking, &event.showing, &event.left);
+        let named = (event.booking, &event.ticket, &event.showing);
+        let at = self.booking(check, named, Some(&event.payment_reference))?;
+        let booking = &self.bookings.list[at];
+        let (hold, shown) = (booking.hold, self.seats.shown(self.holds.list[booking.hold].showing));
+        self.require_standing(check, booking);
+        let seats = shown.indexes(check, &event.seats);
+        check.require(seats.len() == booking.seats.len(), "as many seats as are booked");
+        let was_cancelled = |seat| booking.details().cancelled.contains(seat);
+        check.require(
+            !event.seats.iter().any(was_cancelled),
+            "seats that were not cancelled from this booking",
+        );
+        let by_price = |seats: &[u32], but: &[u32]| {
+            let price = |seat: u32| {
+                let price = shown.showing.prices.offered(&shown.hall.prices, shown.hall.label(seat)?).price?;
+                Some((price.amount, price.currency))
+            };
+            let mut priced: Vec<_> =
+                seats.iter().filter(|seat| !but.contains(seat)).map(|seat| (price(*seat), *seat)).collect();
+            priced.sort_by(|one, other| one.0.cmp(&other.0));
+            priced.into_iter().unzip::<_, _, Vec<_>, Vec<u32>>()
+        };
+        let (old_prices, left) = by_price(&booking.seats, &seats);
+        let (new_prices, taken) = by_price(&seats, &booking.seats);
+        check.require(!taken.is_empty(), "a change");
+        check.require(old_prices == new_prices, "seats at the same prices");
+        for (field, found, expected) in [("left", &event.left, &left), ("taken", &event.taken, &taken)] {
+            let expected = shown.hall.ids(expected);
+            // Release 0.2.0 did not sort them by price.
+            if !(check.is_legacy && are_same(found, &expected)) {
+                check.field(field, found, &expected);
+            }
+        }
+        let (own, mut fares) = (&booking.details().fares, booking.details().fares.clone());
+        let labels =
+            left.iter().zip(&taken).map(|(old, new)| shown.hall.label(*old).zip(shown.hall.label(*new)));
+        labels.flatten().for_each(|(old, new)| fares.set(&new, own.of(&old)));
+        if !check.is_legacy {
+            check.field("fares", &event.fares, &fares);
+        }
+
+        self.vacate(hold, &left, if event.blocked.is_some() { BLOCKED } else { FREE });
+        self.take(check, hold, &taken);
+        let booking = &mut self.bookings.list[at];
+        booking.seats = seats.into();
+        let Details { fares, moved, check_ins, .. } = booking.details_mut();
+        *fares = event.fares.only(&event.seats);
+        moved.extend(event.left.iter().map(|seat| (seat.clone(), seat.clone())));
+        for seat in check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats).chain(moved.values_mut()) {
+            if let Some((_, new)) = event.left.iter().zip(&event.taken).find(|(old, _)| *old == seat) {
+                *seat = new.clone();
+            }
+        }
+        Some(())
+    }
+
+    /// A door without a network reports what has happened, so a check-in may repeat another or follow a
+    /// cancellation.
+    pub(super) fn checked_in(&mut self, check: &mut Check<'_>, event: &CheckedIn) -> Option<()> {
+        check.actor(&[By::Operator]);
+        self.use_id(check, event.check_in.0.as_bytes());
+        check.text(Some(&event.door));
+        check.input(event.door.chars().count() <= MAX_DOOR_CHARS, "a door name of at most 60 characters");
+        check.date(event.entered_at);
+        check.require(event.entered_at <= check.at, "an `entered_at` that is not in the future");
+        let at = self.booking(check, (event.booking, &event.ticket, &event.showing), None)?;
+        let booking = &mut self.bookings.list[at];
+        let shown = self.seats.shown(self.holds.list[booking.hold].showing);
+        shown.indexes(check, &event.seats);
+        let booked = shown.hall.ids(&booking.seats);
+        check.require(
+            event.seats.is_empty() || !are_same(&event.seats, &booked),
+            "no `seats` for a whole booking",
+        );
+        let Details { moved, check_ins, .. } = booking.details_mut();
+        let is_current = |seat| {
+            booked.contains(seat) || !moved.contains_key(seat) || moved.values().any(|now| now == seat)
+        };
+        check.require(event.seats.iter().all(is_current), "the seats that the guests were moved to");
+        let (door, seats) = (event.door.clone(), event.seats.clone());
+        check_ins.push(CheckIn { id: event.check_in, door, entered_at: event.entered_at, seats });
+        Some(())
+    }
+
+    pub(super) fn check_in_undone(&mut self, check: &mut Check<'_>, event: &CheckInUndone) -> Option<()> {
+        check.actor(&[By::Operator]);
+        let at = self.booking(check, (event.booking, &event.ticket, &event.showing), None)?;
+        let check_ins = &mut self.bookings.list[at].details_mut().check_ins;
+        let found = check_ins.iter().position(|known| known.id == event.check_in);
+        let known = check_ins.remove(check.need(found, "a check-in of this booking that was not undone")?);
+        check.field("door", &event.door, &known.door);
+        check.time("entered_at", event.entered_at, known.entered_at);
+        Some(())
+    }
+
+    pub(super) fn code_replaced(&mut self, check: &mut Check<'_>, event: &CodeReplaced) -> Option<()> {
+        check.actor(&[By::Operator, By::Merchant]);
+        self.give_reference(check, Some(&event.reference));
+        let named = (event.booking, &event.ticket, &event.showing);
+        let at = self.booking(check, named, Some(&event.payment_reference))?;
+        self.require_standing(check, &self.bookings.list[at]);
+        Some(())
+    }
+}

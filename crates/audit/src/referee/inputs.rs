@@ -1,0 +1,107 @@
+//! What texts, times, policies and showings must be when staff enter them.
+//!
+//! A check here must never become stricter for logs that exist. Releases 0.1.0 and 0.2.0 accepted more, so their
+//! input is not checked.
+
+use garde::Validate;
+use jiff::tz::{TimeZone, TimeZoneDatabase};
+use usher_events::plan::{Plan, Showing, Titles};
+use usher_events::policy::{Join, Policy};
+use usher_events::text;
+use usher_events::time::Timestamp;
+
+use super::check::Check;
+use super::hall::Hall;
+
+const MAX_TEXT_CHARS: usize = 2_000;
+
+fn is_text(text: &str) -> bool {
+    !text.trim().is_empty() && text.chars().count() <= MAX_TEXT_CHARS && text::fault(text).is_none()
+}
+
+fn is_language(tag: &str) -> bool {
+    let mut parts = tag.split('-');
+    let is_first = |part: &str| matches!(part.len(), 2 | 3) && part.bytes().all(|b| b.is_ascii_lowercase());
+    let is_later =
+        |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric());
+    parts.next().is_some_and(is_first) && parts.all(is_later)
+}
+
+/// The auditor's machine may know fewer zones than the writer's did.
+fn is_time_zone(name: &str) -> bool {
+    TimeZone::get(name).is_ok() || TimeZoneDatabase::bundled().get(name).is_ok()
+}
+
+impl Check<'_> {
+    pub(super) fn input(&mut self, is_valid: bool, requires: &'static str) {
+        self.require(is_valid || self.is_legacy, requires);
+    }
+
+    pub(super) fn text(&mut self, text: Option<&String>) {
+        self.input(text.is_none_or(|text| is_text(text)), "texts that are not blank and are printable");
+    }
+
+    pub(super) fn date(&mut self, time: Timestamp) {
+        self.input(time.fault().is_none(), "times between the years 1970 and 2200");
+    }
+
+    pub(super) fn titles(&mut self, title: &String, titles: &Titles) {
+        titles.values().chain([title]).for_each(|title| self.text(Some(title)));
+        self.input(titles.keys().all(|tag| is_language(tag)), "valid language tags");
+    }
+
+    pub(super) fn poster(&mut self, url: Option<&String>) {
+        self.text(url);
+        let is_https = |url: &String| url.starts_with("https://") && !url.contains(char::is_whitespace);
+        self.input(url.is_none_or(is_https), "an HTTPS address for the poster");
+    }
+
+    pub(super) fn plan(&mut self, plan: &Plan) {
+        self.input(plan.check().is_ok(), "a valid seating plan");
+    }
+
+    pub(super) fn showing(&mut self, showing: &Showing) {
+        self.titles(&showing.title, &showing.titles);
+        for text in [&showing.venue, &showing.region, &showing.external_id] {
+            self.text(text.as_ref());
+        }
+        self.input(showing.time_zone.as_deref().is_none_or(is_time_zone), "a known time zone");
+        showing.ends_at.into_iter().chain([showing.starts_at]).for_each(|time| self.date(time));
+        self.input(
+            showing.ends_at.is_none_or(|end| end > showing.starts_at),
+            "a showing that ends after its start",
+        );
+    }
+
+    pub(super) fn prices(&mut self, showing: &Showing, hall: &Hall) {
+        let has_category = |name: &str| hall.categories.iter().any(|known| text::reads_as(known, name));
+        let faults = || showing.prices.faults(&hall.prices, |seat| hall.find(seat).is_some(), has_category);
+        self.input(showing.prices.is_empty() || faults().is_empty(), "prices that fit the hall");
+    }
+
+    /// `before` has the phases that were announced already, which may be in the past by now.
+    pub(super) fn policy(&mut self, policy: &Policy, before: &Policy) {
+        self.input(policy.validate().is_ok(), "a policy within the documented ranges");
+        let phases = policy.phases.iter().map(|phase| (phase.join, &phase.groups));
+        for (join, groups) in phases.chain([(policy.join, &policy.groups)]) {
+            self.require(join == Join::Claim || groups.is_empty(), "claims where groups are required");
+            groups.iter().for_each(|group| self.text(Some(group)));
+        }
+        let is_higher = |after_draw| policy.max_per_source.is_some_and(|in_lobby| in_lobby <= after_draw);
+        self.require(
+            policy.max_per_source_after_draw.is_none_or(is_higher),
+            "a limit per source that does not fall after the draw",
+        );
+        self.require(
+            policy.only_while_seats_last
+                || policy.return_within_s.or(policy.waitlist_enter_within_s).is_none(),
+            "`only_while_seats_last` for withheld returns and the waitlist",
+        );
+        if !before.phases.ends_with(&policy.phases) {
+            let starts = policy.phases.iter().map(|phase| phase.starts_at);
+            starts.clone().for_each(|start| self.date(start));
+            let is_ordered = [self.at].into_iter().chain(starts).is_sorted_by(|one, next| one < next);
+            self.require(is_ordered, "phases that are in the future and in order");
+        }
+    }
+}

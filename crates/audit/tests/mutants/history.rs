@@ -1,0 +1,55 @@
+//! A history as a list of steps, and as a log with a valid hash chain.
+
+use std::fmt;
+use std::sync::Arc;
+
+use usher_events::event::Event;
+use usher_events::ids::{CommandId, Hash, OpeningId};
+use usher_log::record::{Headers, Record, StoredRecord, Value, chain};
+use usher_log::tenure::{Stamp, named};
+use uuid::Uuid;
+
+/// An event with its actor, or a takeover.
+#[derive(Debug, Clone)]
+pub(crate) struct Step {
+    pub(crate) actor: Box<str>,
+    pub(crate) event: Arc<Event>,
+    value: Value,
+}
+
+impl Step {
+    pub(crate) fn new(actor: &str, event: Event) -> Self {
+        let event = Arc::new(event);
+        Self { actor: actor.into(), value: Value::of(Arc::clone(&event)).unwrap(), event }
+    }
+
+    pub(crate) fn is_takeover(&self) -> bool {
+        matches!(*self.event, Event::WriterClaimed(_))
+    }
+}
+
+impl fmt::Display for Step {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {:.700}", self.actor, String::from_utf8_lossy(&self.value))
+    }
+}
+
+/// Each step's offset is its index.
+pub(crate) fn sealed(steps: &[Step]) -> impl Iterator<Item = StoredRecord> {
+    let opening = OpeningId::new("sale").unwrap();
+    let (mut tenure, mut n, mut seq, mut before) = (0, 0, 0, Hash::default());
+    (0..).zip(steps).map(move |(offset, step)| {
+        let record = if step.is_takeover() {
+            (tenure, n) = (named(7, offset), 0);
+            Record::of_writer(Stamp { tenure: 7, n }, &step.event).unwrap()
+        } else {
+            (n, seq) = (n + 1, seq + 1);
+            let (command_id, digest, actor) = (CommandId(Uuid::nil()), Hash::default(), step.actor.clone());
+            let mut headers = Headers { tenure, n, seq, command_id, digest, actor, chain: before };
+            before = chain(&before, &opening, &step.value, &headers);
+            headers.chain = before;
+            Record { key: Some(opening.clone()), value: step.value.clone(), headers }
+        };
+        StoredRecord { offset, appended_at: step.event.at(), record }
+    })
+}

@@ -1,0 +1,330 @@
+//! Seeded histories that the real aggregate decides: every command, its timers, and takeovers.
+
+use std::collections::BTreeMap;
+
+use rand::rngs::StdRng;
+use rand::seq::{IndexedRandom, SliceRandom};
+use rand::{Rng, SeedableRng};
+use serde_json::json;
+use usher_events::event::{Event, SourceRule, TicketState, WriterClaimed};
+use usher_events::ids::{
+    Actor, AdmissionId, BookingId, CheckInId, ExtensionId, Hash, HoldId, PaymentId, PaymentReference,
+    RefundId, SeatId, ShowingId, Source, Ticket,
+};
+use usher_events::time::Timestamp;
+use usher_opening::{Arrival, Best, Command, Due, Joiner, Pseudonyms, Relax, ShowingPatch};
+use uuid::Uuid;
+
+use crate::history::Step;
+use crate::oracle::{Oracle, may_send};
+use crate::venue::{self, PLANS, SEATS, SEED, SHOWINGS};
+
+const ROUNDS: usize = 450;
+
+struct Play {
+    rng: StdRng,
+    oracle: Oracle,
+    now: Timestamp,
+    steps: Vec<Step>,
+    holds: Vec<(HoldId, Ticket)>,
+    payments: Vec<(HoldId, PaymentId)>,
+    bookings: Vec<(BookingId, Ticket, usize)>,
+    refunds: Vec<RefundId>,
+    check_ins: Vec<CheckInId>,
+}
+
+pub(crate) fn history(seed: u64) -> Vec<Step> {
+    let mut play = Play {
+        rng: StdRng::seed_from_u64(seed),
+        oracle: Oracle::default(),
+        now: venue::at(0),
+        steps: Vec::new(),
+        holds: Vec::new(),
+        payments: Vec::new(),
+        bookings: Vec::new(),
+        refunds: Vec::new(),
+        check_ins: Vec::new(),
+    };
+    play.take_over();
+    let schedule = Command::Schedule(Box::new(venue::schedule(&mut play.rng)));
+    assert!(play.ask(Ticket::HOUSE, &schedule), "seed {seed} has an invalid schedule");
+    for round in 0..ROUNDS {
+        play.pass_time();
+        let asked = match play.rng.random_range(0..100) {
+            0..24 => play.queueing(),
+            24..64 => play.choosing(),
+            64..80 => play.after_sale(),
+            _ => play.managing(round > ROUNDS * 4 / 5).map(|command| (Ticket::HOUSE, command)),
+        };
+        if let Some((ticket, command)) = asked {
+            play.ask(ticket, &command);
+        }
+    }
+    play.steps
+}
+
+/// One of the last few, mostly.
+fn recent<T: Copy>(rng: &mut StdRng, items: &[T]) -> Option<T> {
+    let among = *[1, 1, 2, 3, 8].choose(rng)?;
+    items[items.len().saturating_sub(among)..].choose(rng).copied()
+}
+
+impl Play {
+    fn take_over(&mut self) {
+        // The new writer's clock may be behind.
+        let at = Timestamp(self.now.0 - self.rng.random_range(0..2_000));
+        let claim = WriterClaimed { at, address: String::new(), version: "1".to_owned(), partitions: 1 };
+        self.steps.push(Step::new("", claim.into()));
+        self.oracle.produces(self.steps.last().unwrap());
+    }
+
+    /// Timers run on time, or late and in batches, and always before the next command, as in the writer.
+    fn pass_time(&mut self) {
+        let most_ms = *[1, 1, 1, 50, 300, 1_000, 1_000, 3_000].choose(&mut self.rng).unwrap();
+        let most_ms = if self.rng.random_bool(0.02) { 40_000 } else { most_ms };
+        let until = Timestamp(self.now.0 + self.rng.random_range(0..most_ms));
+        if self.rng.random_bool(0.01) {
+            self.now = until;
+            self.take_over();
+        }
+        let is_punctual = self.rng.random_bool(0.6);
+        while let Some(due) =
+            self.oracle.opening.next_due(self.now).filter(|due| is_punctual && *due <= until)
+        {
+            self.now = self.now.max(due);
+            self.run_timers();
+        }
+        self.now = until;
+        self.run_timers();
+    }
+
+    fn run_timers(&mut self) {
+        while let Some(due) = self.oracle.opening.due(self.now) {
+            let command = match due {
+                Due::Decide(command) => command,
+                Due::Random(command) => command(self.rng.random()),
+                Due::Hash(job) => job.run(Some(SEED)),
+            };
+            assert!(self.submit(&Actor::Timer(command.name()), &command), "{command:?} is due");
+        }
+    }
+
+    /// Sends a command as any of those who may.
+    fn ask(&mut self, ticket: Ticket, command: &Command) -> bool {
+        let (staff, shop) = (Actor::Operator("kim".into()), Actor::Merchant("shop".into()));
+        let mut actors = [Actor::Visitor(ticket), staff, shop, Actor::Timer(command.name())];
+        actors.shuffle(&mut self.rng);
+        actors.iter().any(|actor| may_send(actor, command) && self.submit(actor, command))
+    }
+
+    fn submit(&mut self, actor: &Actor, command: &Command) -> bool {
+        let Ok(Some(event)) = self.oracle.decide(actor, command, self.now) else { return false };
+        match &event {
+            Event::SeatsHeld(event) => self.holds.push((event.hold, event.ticket)),
+            Event::PaymentStarted(event) => self.payments.push((event.hold, event.payment)),
+            Event::BookingConfirmed(event) => {
+                self.bookings.push((event.booking, event.ticket, event.seats.len()))
+            }
+            Event::CheckedIn(event) => self.check_ins.push(event.check_in),
+            other => self.refunds.extend(other.refund()),
+        }
+        let step = Step::new(&actor.header(), event);
+        self.oracle.apply(actor, command, &step.event);
+        self.steps.push(step);
+        true
+    }
+
+    fn id(&mut self) -> Uuid {
+        Uuid::from_u128(self.rng.random())
+    }
+
+    fn ticket_in(&mut self, states: &[TicketState]) -> Option<Ticket> {
+        let all = self.oracle.opening.queue().all_now().filter(|it| states.contains(&it.state));
+        all.map(|it| it.ticket).collect::<Vec<_>>().choose(&mut self.rng).copied()
+    }
+
+    fn seats(&mut self, count: usize) -> Vec<SeatId> {
+        let among = *[5, 7, SEATS].choose(&mut self.rng).unwrap();
+        let all: Vec<_> = (0..among).collect();
+        all.choose_multiple(&mut self.rng, count).map(|at| venue::seat(*at)).collect()
+    }
+
+    fn some_seats(&mut self) -> Vec<SeatId> {
+        let count = *[1, 1, 2, 2, 3].choose(&mut self.rng).unwrap();
+        self.seats(count)
+    }
+
+    fn showing(&mut self) -> ShowingId {
+        SHOWINGS[*[0, 0, 0, 1, 1, 2].choose(&mut self.rng).unwrap()].parse().unwrap()
+    }
+
+    fn source(&mut self) -> Source {
+        Source([self.rng.random_range(0..3); 8])
+    }
+
+    fn queueing(&mut self) -> Option<(Ticket, Command)> {
+        use TicketState::{Admitted, Away, Inside, Lobby, Waiting};
+        let mut about = |states: &[TicketState], command: fn(Ticket) -> Command| {
+            self.ticket_in(states).map(|ticket| (ticket, command(ticket)))
+        };
+        let choices = [
+            about(&[Admitted], |ticket| Command::Enter { ticket }),
+            about(&[Waiting], |ticket| Command::JoinWaitlist { ticket }),
+            about(&[Lobby, Waiting, Away, Admitted, Inside], |ticket| Command::Leave { ticket }),
+            about(&[Inside], |ticket| Command::LeaveWindow { ticket }),
+        ];
+        let [enter, waitlist, leave, leave_window] = choices;
+        let count = u32::try_from(self.oracle.opening.queue().len()).unwrap();
+        let indexes = (0..3).map(|_| count.saturating_sub(self.rng.random_range(1..9))).collect();
+        match self.rng.random_range(0..24) {
+            0..7 => enter,
+            7..10 => waitlist,
+            10 => leave,
+            11 => leave_window,
+            12 => Some((Ticket::HOUSE, Command::GoAway { indexes })),
+            13..16 => Some((Ticket::HOUSE, Command::Return { indexes })),
+            _ => {
+                let subject = self.rng.random_bool(0.7).then(|| Hash([self.rng.random_range(0..9); 32]));
+                let source = self.rng.random_bool(0.9).then(|| self.source());
+                let (ticket, pseudonyms) = (Ticket(self.rng.random()), Some(Pseudonyms { subject, source }));
+                let joiner = Joiner { groups: subject.map(|_| Vec::new()), pseudonyms };
+                Some((ticket, Command::JoinWith { ticket, joiner }))
+            }
+        }
+    }
+
+    fn choosing(&mut self) -> Option<(Ticket, Command)> {
+        let (id, seats, wheelchair) = (self.id(), self.some_seats(), self.rng.random_bool(0.3));
+        let kind = *["Youth", "Adult"].choose(&mut self.rng)?;
+        let typed = seats.iter().filter(|_| self.rng.random_bool(0.15));
+        let ticket_types: BTreeMap<_, _> = typed.map(|seat| (seat.clone(), kind.to_owned())).collect();
+        if self.rng.random_bool(0.4) {
+            let house = self.rng.random_bool(0.1).then_some(Ticket::HOUSE);
+            let ticket = house.or_else(|| self.ticket_in(&[TicketState::Inside]))?;
+            let (hold, showing) = (HoldId(id), self.showing());
+            let relax = *[Relax::Nothing, Relax::Single, Relax::Split].choose(&mut self.rng)?;
+            let best = Best { count: u32::try_from(seats.len()).unwrap(), category: None, relax, wheelchair };
+            return Some(match self.rng.random_bool(0.5) {
+                true => (ticket, Command::Hold { hold, ticket, showing, seats, wheelchair, ticket_types }),
+                false => {
+                    (ticket, Command::HoldBest { hold, ticket, showing, best, ticket_types: Vec::new() })
+                }
+            });
+        }
+        let (hold, ticket) = recent(&mut self.rng, &self.holds)?;
+        let held = self.oracle.held[&hold].clone();
+        let command = match self.rng.random_range(0..20) {
+            0..4 => Command::Swap { hold, ticket, seats, wheelchair, ticket_types },
+            4 => {
+                let ticket_types = [(held[0].clone(), kind.to_owned())].into();
+                Command::Swap { hold, ticket, seats: held, wheelchair, ticket_types }
+            }
+            5..7 => Command::Extend { hold, ticket, extension: ExtensionId(id) },
+            7..9 => Command::Release { hold, ticket },
+            9..13 => {
+                let pay_by = self.rng.random_bool(0.4).then(|| self.now.plus_s(self.rng.random_range(1..90)));
+                Command::StartPayment { hold, payment: PaymentId(id), pay_by }
+            }
+            13..16 => {
+                let (hold, payment) = recent(&mut self.rng, &self.payments)?;
+                Command::EndPayment { hold, payment }
+            }
+            _ => {
+                let seats =
+                    [None, Some(held.clone()), Some(held), Some(seats)].choose(&mut self.rng)?.clone();
+                let amount =
+                    serde_json::from_value(venue::won(*[0, 7_000, 8_000].choose(&mut self.rng)?)).ok();
+                let amount = amount.filter(|_| self.rng.random_bool(0.3));
+                let paid =
+                    seats.iter().flatten().filter_map(|seat| Some((seat.clone(), amount.clone()?))).collect();
+                let payment_reference =
+                    PaymentReference::new(&format!("p-{}", self.rng.random_range(0..4))).ok()?;
+                Command::Confirm { booking: BookingId(id), hold, payment_reference, seats, paid }
+            }
+        };
+        Some((ticket, command))
+    }
+
+    fn after_sale(&mut self) -> Option<(Ticket, Command)> {
+        let (booking, mut ticket, count) = recent(&mut self.rng, &self.bookings)?;
+        if self.rng.random_bool(0.3) {
+            // It may be a later ticket of the same person.
+            ticket = self.ticket_in(&[TicketState::Waiting, TicketState::Inside]).unwrap_or(ticket);
+        }
+        let (seat, reason) = (self.seats(1).pop().filter(|_| self.rng.random_bool(0.6)), "resold".to_owned());
+        let command = match self.rng.random_range(0..20) {
+            0..4 => Command::Cancel { booking, seat },
+            4 => Command::CancelAndBlock { booking, seat, reason },
+            5..12 => {
+                let block = self.rng.random_bool(0.2).then_some(reason);
+                Command::Move { booking, seats: self.seats(count), block }
+            }
+            12..15 => {
+                let entered_at = self.rng.random_bool(0.4).then_some(Timestamp(self.now.0 - 5_000));
+                let (reference, seats) = (self.oracle.reference(booking)?, seat.into_iter().collect());
+                let arrival =
+                    Arrival { reference, showing: None, door: "north".to_owned(), seats, entered_at };
+                Command::CheckIn { check_in: CheckInId(self.id()), arrival }
+            }
+            15 => Command::UndoCheckIn { check_in: recent(&mut self.rng, &self.check_ins)? },
+            16 => Command::ReplaceCode { booking },
+            _ => Command::PayBack { refund: recent(&mut self.rng, &self.refunds)? },
+        };
+        Some((ticket, command))
+    }
+
+    fn managing(&mut self, may_end: bool) -> Option<Command> {
+        let (showing, seats, reason) = (self.showing(), self.some_seats(), "a script".to_owned());
+        let (source, plan) = (self.source(), *PLANS.choose(&mut self.rng)?);
+        let changed = |patch| Command::ChangeShowing { showing: showing.clone(), patch };
+        let (rng, no_patch) = (&mut self.rng, ShowingPatch::default());
+        Some(match rng.random_range(0..48) {
+            0 => Command::Pause,
+            1..7 => Command::Resume,
+            7..10 if may_end => Command::Drain,
+            10..13 if may_end => Command::Close,
+            13..16 => {
+                Command::AdmitByHand { count: rng.random_range(1..4), admission: AdmissionId(self.id()) }
+            }
+            16..20 => {
+                let mut patch = venue::policy(rng, self.now);
+                patch.as_object_mut()?.retain(|_, _| rng.random_bool(0.15));
+                Command::ChangePolicy { patch }
+            }
+            20 => Command::SetMessage { message: rng.random_bool(0.7).then_some(reason) },
+            21 => Command::Reschedule {
+                title: rng.random_bool(0.5).then_some(reason),
+                titles: None,
+                poster: None,
+                opens_at: rng.random_bool(0.3).then(|| venue::at(rng.random_range(0..24))),
+                drains_at: rng.random_bool(0.3).then(|| Some(self.now.plus_s(200))),
+                closes_at: rng.random_bool(0.5).then(|| self.now.plus_s(400)),
+            },
+            22 => Command::AddPlan { name: plan.parse().ok()?, plan: Box::new(venue::plan(rng, SEATS)) },
+            23..25 => Command::AddShowing { showing: venue::showing(rng, showing.as_str(), plan) },
+            25 => changed(ShowingPatch { plan: plan.parse().ok(), ..no_patch }),
+            26 => changed(ShowingPatch { prices: Some(venue::prices(rng)), ..no_patch }),
+            27 => changed(ShowingPatch { cancelled: Some(true), ..no_patch }),
+            28..32 => changed(ShowingPatch { cancelled: Some(false), ..no_patch }),
+            32 => {
+                changed(ShowingPatch { starts_at: Some(venue::at(rng.random_range(900..1_100))), ..no_patch })
+            }
+            33..35 => Command::BlockSeats { showing, seats, reason },
+            35..39 => Command::UnblockSeats { showing, seats },
+            39 => Command::Remove {
+                ticket: self.ticket_in(&[TicketState::Waiting, TicketState::Inside])?,
+                reason,
+            },
+            40 => Command::RemoveSource { source, signed_in: rng.random(), reason },
+            41 => {
+                let rules = [SourceRule::Limited, SourceRule::Exempt, SourceRule::Blocked];
+                Command::RuleSource { source, rule: *rules.choose(rng)? }
+            }
+            42 => {
+                let by_reason = serde_json::from_value(json!({"seats-taken": 2})).ok()?;
+                Command::CountRefusals { since: self.now, by_reason, by_seat: Vec::new() }
+            }
+            _ => self.oracle.opening.draw_job(Some(venue::round()))?.run(Some(SEED)),
+        })
+    }
+}

@@ -1,0 +1,165 @@
+//! The referee against the real aggregate: honest histories raise no alarm, and a falsified one is rejected at the
+//! first event that the aggregate could not have produced.
+
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
+
+mod history;
+mod honest;
+mod mutate;
+mod oracle;
+mod venue;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use rand::SeedableRng;
+use rand::rngs::StdRng;
+use rand::seq::IndexedRandom;
+use usher_audit::judge::Judge;
+use usher_audit::referee::{Broken, Violation};
+use usher_events::event::Event;
+
+use crate::history::{Step, sealed};
+use crate::mutate::Mutator;
+use crate::oracle::Oracle;
+
+#[derive(Debug, Default)]
+struct Row {
+    rejected: usize,
+    producible: usize,
+    /// Impossible only because of `no_single_seat`, which the referee does not check.
+    single_seat: usize,
+    unexplained: usize,
+    false_alarms: usize,
+}
+
+fn first_violation(steps: &[Step]) -> Option<Violation> {
+    let mut judge = Judge::default();
+    sealed(steps).find_map(|stored| {
+        judge.see(0, &stored).unwrap();
+        judge.referee.violations().first().cloned()
+    })
+}
+
+fn assert_honest(seed: u64, steps: &[Step]) {
+    if let Some(violation) = first_violation(steps) {
+        panic!("seed {seed}: {violation}\n{}", steps[violation.offset as usize]);
+    }
+}
+
+/// The oracle before each step, and after the last.
+fn replayed(seed: u64, steps: &[Step]) -> Vec<Oracle> {
+    let mut states = vec![Oracle::default()];
+    for step in steps {
+        let mut oracle = states.last().unwrap().clone();
+        assert!(oracle.produces(step), "seed {seed}: the oracle cannot reproduce {step}");
+        states.push(oracle);
+    }
+    states
+}
+
+/// Judges a mutant that differs from its history from `from` on. It is cut off after its first impossible event,
+/// so that later events cannot give it away.
+fn judge(row: &mut Row, mutant: &[Step], from: usize, states: &[Oracle]) -> Result<(), String> {
+    let mut oracle = states[from].clone();
+    let impossible = (from..mutant.len()).find(|at| !oracle.produces(&mutant[*at]));
+    match (impossible, first_violation(&mutant[..impossible.map_or(mutant.len(), |at| at + 1)])) {
+        (None, None) if oracle.single_seats > states.last().unwrap().single_seats => row.single_seat += 1,
+        (None, None) => row.producible += 1,
+        (Some(at), None) => {
+            row.unexplained += 1;
+            return Err(format!("survived: {}", mutant[at]));
+        }
+        (Some(at), Some(found)) if found.offset == at as u64 => row.rejected += 1,
+        // The aggregate leaves it to the writer to run due timers before a command.
+        (_, Some(Violation { broken: Broken::PhaseLate { .. } | Broken::NotWithheld { .. }, .. })) => {
+            row.rejected += 1;
+        }
+        (_, Some(found)) => {
+            row.false_alarms += 1;
+            return Err(format!("false alarm: {found}: {}", mutant[found.offset as usize]));
+        }
+    }
+    Ok(())
+}
+
+/// Makes `each` mutants of every event type in every history, prints the table, and returns how many there were.
+fn prove(seeds: Range<u64>, each: usize) -> usize {
+    let of_openings =
+        Event::TYPES.iter().filter(|(kind, _)| !kind.starts_with("Writer") && *kind != "KeysChanged");
+    let mut table: BTreeMap<&str, Row> = of_openings.map(|(kind, _)| (*kind, Row::default())).collect();
+    let (mut mutator, mut failures) = (Mutator::default(), Vec::new());
+    for seed in seeds {
+        let (steps, mut rng) = (honest::history(seed), StdRng::seed_from_u64(seed));
+        assert_honest(seed, &steps);
+        let states = replayed(seed, &steps);
+        mutator.learn(&steps);
+        for (kind, row) in &mut table {
+            let places: Vec<usize> = (0..steps.len()).filter(|at| steps[*at].event.kind() == *kind).collect();
+            for _ in 0..each {
+                let Some(at) = places.choose(&mut rng) else { break };
+                let (mutant, from, how) = mutator.mutant(&mut rng, &steps, *at);
+                if let Err(failure) = judge(row, &mutant, from, &states) {
+                    failures.push(format!("seed {seed}, {kind} at {at}, {how}: {failure}"));
+                }
+            }
+        }
+    }
+    let cells = |row: &Row| {
+        let cells = [row.rejected, row.producible, row.single_seat, row.unexplained, row.false_alarms];
+        [cells.iter().sum()].into_iter().chain(cells).collect::<Vec<usize>>()
+    };
+    let print = |name: &str, cells: &[usize]| {
+        println!("{name:<20}{}", cells.iter().map(|cell| format!("{cell:>13}")).collect::<String>());
+    };
+    let heads = ["mutants", "rejected", "producible", "single seat", "unexplained", "false alarms"];
+    println!("{:<20}{}", "event type", heads.map(|head| format!("{head:>13}")).concat());
+    table.iter().for_each(|(kind, row)| print(kind, &cells(row)));
+    let totals: Vec<usize> =
+        (0..heads.len()).map(|at| table.values().map(|row| cells(row)[at]).sum()).collect();
+    print("all", &totals);
+    assert!(failures.is_empty(), "{}", failures[..failures.len().min(30)].join("\n"));
+    let unproven: Vec<_> = table.iter().filter(|(_, row)| row.rejected == 0).map(|(kind, _)| kind).collect();
+    assert!(unproven.is_empty(), "no mutant of {unproven:?} was rejected; do the histories contain them?");
+    totals[0]
+}
+
+#[test]
+fn every_mutant_is_rejected_or_producible() {
+    prove(0..24, 1);
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn every_one_of_ten_thousand_mutants_is_rejected_or_producible() {
+    assert!(prove(100..300, 3) >= 10_000);
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn thousands_of_honest_histories_raise_no_alarm() {
+    (1_000..4_000).for_each(|seed| assert_honest(seed, &honest::history(seed)));
+}
+
+#[test]
+fn judging_with_threads_finds_what_judging_without_finds() {
+    let mut steps = honest::history(0);
+    // A second helping of the same events breaks many rules, and fills several chunks.
+    steps = steps.iter().cycle().take(1_500).cloned().collect();
+    let mut log: Vec<_> = sealed(&steps).collect();
+    for at in [3, 255, 256, 700, 1_499] {
+        log[at].record.headers.actor = "operator:changed".into();
+    }
+    let (mut alone, mut threaded) = (Judge::default(), Judge::default());
+    let expected: Vec<_> = log.iter().map(|stored| format!("{:?}", alone.see(0, stored).unwrap())).collect();
+    let mut seen = Vec::new();
+    threaded.see_all(0, &log, |one| seen.push(format!("{one:?}"))).unwrap();
+    assert!(seen == expected);
+    assert_eq!(threaded.referee.violations(), alone.referee.violations());
+    let unchanged = usher_audit::referee::Rule::Unchanged;
+    assert_eq!(threaded.referee.broken_of(unchanged), alone.referee.broken_of(unchanged));
+
+    log[600].record.value = "{".into();
+    let fault = Judge::default().see_all(0, &log, |_| {}).unwrap_err().to_string();
+    assert!(fault.starts_with("record 600 of partition 0"), "{fault}");
+}

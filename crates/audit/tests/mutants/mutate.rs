@@ -1,0 +1,160 @@
+//! Falsifies one event of a history. It works on the serialised event and knows no event type.
+
+use std::collections::BTreeMap;
+
+use rand::Rng;
+use rand::rngs::StdRng;
+use rand::seq::{IndexedRandom, IteratorRandom};
+use serde_json::{Map, Value, json};
+use usher_events::event::Event;
+use usher_events::time::Timestamp;
+
+use crate::history::Step;
+
+/// Takes new values from the history itself, because those are the most likely to pass.
+#[derive(Default)]
+pub(crate) struct Mutator {
+    /// The values of the current history, by the name of their field, and its texts by their length.
+    values: BTreeMap<String, Vec<Value>>,
+    texts: BTreeMap<usize, Vec<Value>>,
+    /// Every field that was met in any history, by event type and place, so that omitted ones can be added.
+    fields: BTreeMap<String, Map<String, Value>>,
+}
+
+fn body(event: &Event) -> Value {
+    let mut body = json!(event);
+    body.as_object_mut().unwrap().retain(|field, _| field != "type" && field != "v");
+    body
+}
+
+/// An event of the same type with another body, if that can be read at all.
+fn with_body(event: &Event, body: &Value) -> Option<Event> {
+    let text =
+        format!(r#"{{"type":"{}","v":{},{}"#, event.kind(), event.newest_version(), &body.to_string()[1..]);
+    serde_json::from_str(&text).ok()
+}
+
+fn at_time(step: &Step, at: Timestamp) -> Step {
+    let mut body = body(&step.event);
+    body["at"] = json!(at);
+    Step::new(&step.actor, with_body(&step.event, &body).unwrap())
+}
+
+impl Mutator {
+    pub(crate) fn learn(&mut self, steps: &[Step]) {
+        (self.values, self.texts) = Default::default();
+        for step in steps.iter().filter(|step| !step.is_takeover()) {
+            self.note(step.event.kind(), "", &body(&step.event));
+        }
+    }
+
+    fn note(&mut self, kind: &str, name: &str, value: &Value) {
+        self.values.entry(name.to_owned()).or_default().push(value.clone());
+        match value {
+            Value::String(text) => self.texts.entry(text.len()).or_default().push(value.clone()),
+            Value::Array(items) => items.iter().for_each(|item| self.note(kind, &format!("{name}[]"), item)),
+            Value::Object(fields) => {
+                self.fields.entry(format!("{kind}.{name}")).or_default().extend(fields.clone());
+                fields.iter().for_each(|(name, value)| self.note(kind, name, value));
+            }
+            _ => {}
+        }
+    }
+
+    /// A history in which the event at `at` is falsified, where it first differs, and how.
+    pub(crate) fn mutant(&self, rng: &mut StdRng, steps: &[Step], at: usize) -> (Vec<Step>, usize, String) {
+        let (step, mut mutant) = (&steps[at], steps.to_vec());
+        let (from, how) = loop {
+            match rng.random_range(0..20) {
+                0 => {
+                    mutant.remove(at);
+                    break (at, "dropped".to_owned());
+                }
+                1 => {
+                    mutant.insert(at, step.clone());
+                    break (at, "duplicated".to_owned());
+                }
+                2 | 3 => {
+                    // The times stay in order, or that alone would give it away.
+                    let first = at - rng.random_range(0..2);
+                    let Some([one, next]) = steps.get(first..first + 2) else { continue };
+                    if one.is_takeover() || next.is_takeover() {
+                        continue;
+                    }
+                    (mutant[first], mutant[first + 1]) =
+                        (at_time(next, one.event.at()), at_time(one, next.event.at()));
+                    break (first, "swapped".to_owned());
+                }
+                4..7 => {
+                    let reach = *[6, 30, steps.len()].choose(rng).unwrap();
+                    let place =
+                        rng.random_range(at.saturating_sub(reach).max(1)..=(at + reach).min(steps.len()));
+                    mutant.insert(place, at_time(step, steps[place - 1].event.at()));
+                    break (place, format!("inserted at {place}"));
+                }
+                7 | 8 => {
+                    let actor = &steps.choose(rng).unwrap().actor;
+                    if *actor != step.actor {
+                        mutant[at].actor.clone_from(actor);
+                        break (at, format!("by {actor}"));
+                    }
+                }
+                _ => break (at, self.change_field(rng, &mut mutant[at])),
+            }
+        };
+        (mutant, from, how)
+    }
+
+    fn change_field(&self, rng: &mut StdRng, step: &mut Step) -> String {
+        loop {
+            let mut body = body(&step.event);
+            let path = self.change(rng, step.event.kind(), "", &mut body);
+            let changed = with_body(&step.event, &body).filter(|event| *event != *step.event);
+            if let Some((path, event)) = path.zip(changed) {
+                *step = Step::new(&step.actor, event);
+                return format!("changed{path}");
+            }
+        }
+    }
+
+    /// Changes `value` or something in it, and returns the path to that.
+    fn change(&self, rng: &mut StdRng, kind: &str, name: &str, value: &mut Value) -> Option<String> {
+        let other = |rng: &mut StdRng, name: &str| self.values.get(name)?.choose(rng).cloned();
+        match (&mut *value, rng.random_range(0..10)) {
+            (Value::Object(fields), 0) => drop(fields.remove(&fields.keys().choose(rng)?.clone())),
+            (Value::Object(fields), 1 | 2) => {
+                let known = self.fields.get(&format!("{kind}.{name}"))?;
+                let (field, example) =
+                    known.iter().filter(|(field, _)| !fields.contains_key(*field)).choose(rng)?;
+                fields.insert(field.clone(), other(rng, field).unwrap_or_else(|| example.clone()));
+            }
+            (Value::Object(fields), _) => {
+                let (field, inner) = fields.iter_mut().choose(rng)?;
+                return Some(format!(" {field}{}", self.change(rng, kind, field, inner)?));
+            }
+            (_, 0..3) => *value = other(rng, name)?,
+            (Value::Array(items), 3) => drop(items.remove((0..items.len()).choose(rng)?)),
+            (Value::Array(items), 4) => items.reverse(),
+            (Value::Array(items), 5) => items.push(items.choose(rng)?.clone()),
+            (Value::Array(items), 6) => items.push(other(rng, &format!("{name}[]"))?),
+            (Value::Array(items), _) => {
+                let item = items.iter_mut().choose(rng)?;
+                return self.change(rng, kind, &format!("{name}[]"), item);
+            }
+            (Value::Bool(flag), _) => *flag = !*flag,
+            (Value::Number(number), _) => {
+                let by = [1, -1, 1, -1, 2, 100, -100, 1_000, -1_000, 60_000, -60_000, 20_000_000_000]
+                    .choose(rng)?;
+                *value = json!(number.as_i64().or_else(|| number.as_f64().map(|it| it as i64))? + by);
+            }
+            (Value::String(text), 3) => text.clear(),
+            (Value::String(text), 4 | 5) => {
+                text.pop();
+                text.push(*['0', '1', '3', 'a'].choose(rng)?);
+            }
+            (Value::String(text), _) => *value = self.texts.get(&text.len())?.choose(rng)?.clone(),
+            (Value::Null, _) => *value = other(rng, name)?,
+        }
+        Some(String::new())
+    }
+}

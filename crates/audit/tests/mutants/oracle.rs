@@ -1,0 +1,403 @@
+//! Decides whether a history could have happened: derives the commands that could have led to each event, runs
+//! them on the real aggregate, and compares the result. It knows no rule of the sale, only which callers the HTTP
+//! API accepts for a command.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+use usher_events::draw::merkle_root;
+use usher_events::event::{Event, PolicyChanged};
+use usher_events::ids::{
+    Actor, BookingId, CommandId, Hash, HoldId, PaymentReference, SeatId, ShowingId, Ticket,
+};
+use usher_events::plan::Showing;
+use usher_events::policy::Policy;
+use usher_events::prices::Fares;
+use usher_events::time::Timestamp;
+use usher_opening::{
+    Arrival, Command, Decision, Fact, Joiner, Opening, PlaceRule, Pseudonyms, Refusal, Request, Resource,
+    Schedule, ShowingPatch,
+};
+use uuid::Uuid;
+
+use crate::history::Step;
+use crate::venue;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Oracle {
+    pub(crate) opening: Opening,
+    /// How many events were possible only without the rule `no_single_seat`.
+    pub(crate) single_seats: usize,
+    /// The last seats of each hold, and the released house seats of each showing, for deriving commands.
+    pub(crate) held: BTreeMap<HoldId, Vec<SeatId>>,
+    released: BTreeMap<ShowingId, BTreeSet<SeatId>>,
+    events: u128,
+    last_at: Timestamp,
+    taken_over_at: Timestamp,
+}
+
+/// Whether the HTTP API or the writer sends `command` for `actor`.
+pub(crate) fn may_send(actor: &Actor, command: &Command) -> bool {
+    use Command::*;
+    let is = |ticket: &Ticket| *ticket != Ticket::HOUSE && *actor == Actor::Visitor(*ticket);
+    let (staff, shop) = (matches!(actor, Actor::Operator(_)), matches!(actor, Actor::Merchant(_)));
+    let timer = matches!(actor, Actor::Timer(_));
+    let holds = |ticket: &Ticket| is(ticket) || staff && *ticket == Ticket::HOUSE;
+    match command {
+        JoinWith { ticket, .. } | JoinWaitlist { ticket } | Leave { ticket } | Enter { ticket } => is(ticket),
+        LeaveWindow { ticket } => is(ticket) || shop || staff,
+        Hold { ticket, .. } | HoldBest { ticket, .. } | Swap { ticket, .. } => holds(ticket),
+        Extend { ticket, .. } | Release { ticket, .. } => holds(ticket) || shop,
+        StartPayment { .. } | Confirm { .. } | Cancel { .. } => {
+            !timer && *actor != Actor::Visitor(Ticket::HOUSE)
+        }
+        EndPayment { .. } | PayBack { .. } | ReplaceCode { .. } => staff || shop,
+        // The API verifies the round's signature.
+        BringBeacon { beacon, .. } => (staff || timer) && *beacon == venue::round(),
+        CloseLobby { .. } | HoldDraw(_) | Open | AdmitNext | ExpireAdmissions | EndVisits | ExpireHolds => {
+            timer
+        }
+        ExtendForPayment { .. } | CallOff { .. } | WithholdSeats { .. } | StartPhase | OpenSeats => timer,
+        GoAway { .. } | Return { .. } | DrainOnTime | CloseOnTime | CountRefusals { .. } => timer,
+        _ => staff,
+    }
+}
+
+impl Oracle {
+    /// The id that the client chose, or a new one.
+    fn request(&self, actor: &Actor, command: &Command, now: Timestamp) -> Request {
+        let digest = Hash(std::array::from_fn(|at| self.events.to_le_bytes()[at % 16]));
+        let id = command.own_id(&digest).unwrap_or(CommandId(Uuid::from_u128(self.events)));
+        Request { id, digest, actor: actor.clone(), now, command: command.clone() }
+    }
+
+    pub(crate) fn decide(
+        &self,
+        actor: &Actor,
+        command: &Command,
+        now: Timestamp,
+    ) -> Result<Option<Event>, Refusal> {
+        Ok(match self.opening.decide(&self.request(actor, command, now))? {
+            Decision::Accepted(event) => Some(event),
+            Decision::Repeated | Decision::Already => None,
+        })
+    }
+
+    pub(crate) fn apply(&mut self, actor: &Actor, command: &Command, event: &Arc<Event>) {
+        let Request { id: command_id, digest, .. } = self.request(actor, command, event.at());
+        let by_visitor = matches!(actor, Actor::Visitor(_));
+        self.opening
+            .fold(&Fact { command_id, digest, event: Arc::clone(event), by_visitor, numbering: None })
+            .unwrap();
+        (self.events, self.last_at) = (self.events + 1, event.at());
+        let mut showings = Vec::new();
+        match &**event {
+            Event::SeatsHeld(event) => drop(self.held.insert(event.hold, event.seats.clone())),
+            Event::HoldSwapped(event) => drop(self.held.insert(event.hold, event.seats.clone())),
+            Event::OpeningScheduled(event) => showings.extend(&event.showings),
+            Event::ShowingAdded(event) => showings.push(&event.showing),
+            Event::HallChanged(event) => showings.push(&event.showing),
+            Event::HouseSeatsReleased(event) => showings.push(&event.showing),
+            _ => {}
+        }
+        self.released.extend(showings.into_iter().map(|it| (it.showing.clone(), it.released.clone())));
+    }
+
+    /// Whether some command of the step's actor leads to exactly its event, which is then applied.
+    pub(crate) fn produces(&mut self, step: &Step) -> bool {
+        let now = step.event.at();
+        if step.is_takeover() {
+            self.taken_over_at = self.taken_over_at.max(now);
+            self.opening.new_writer(self.taken_over_at);
+            return true;
+        }
+        // The writer's clock never goes back within an opening.
+        let Some(actor) = self.actor(step).filter(|_| now >= self.last_at) else { return false };
+        for command in self.commands(&step.event).iter().filter(|command| may_send(&actor, command)) {
+            let mut decided = self.decide(&actor, command, now);
+            let leaves_single =
+                matches!(decided, Err(Refusal::PlaceRule { rule: PlaceRule::NoSingleSeat, .. }));
+            if leaves_single {
+                let (mut relaxed, policy) = (self.clone(), self.opening.policy().clone());
+                let policy = Policy { no_single_seat: false, ..policy };
+                let change = PolicyChanged { at: now, policy, changed: Vec::new() };
+                relaxed.apply(&actor, &Command::Pause, &Arc::new(change.into()));
+                decided = relaxed.decide(&actor, command, now);
+            }
+            if decided.is_ok_and(|event| event.is_some_and(|event| is_same(event, &step.event))) {
+                self.single_seats += usize::from(leaves_single);
+                self.apply(&actor, command, &step.event);
+                return true;
+            }
+        }
+        false
+    }
+
+    fn actor(&self, step: &Step) -> Option<Actor> {
+        match step.actor.split_once(':')? {
+            ("operator", name) => Some(Actor::Operator(name.into())),
+            ("merchant", name) => Some(Actor::Merchant(name.into())),
+            ("timer", _) => Some(Actor::Timer("any")),
+            _ => {
+                let mut tickets = Vec::new();
+                step.event.tickets(|ticket| tickets.push(*ticket));
+                let tickets = tickets.into_iter().chain(self.opening.queue().all_now().map(|it| it.ticket));
+                tickets.map(Actor::Visitor).find(|visitor| visitor.header() == step.actor)
+            }
+        }
+    }
+
+    pub(crate) fn reference(&self, booking: BookingId) -> Option<String> {
+        let Resource::Booking { reference, .. } = self.opening.resource(&Command::AskBooking { booking })
+        else {
+            return None;
+        };
+        reference
+    }
+
+    /// The commands that could have led to an event.
+    fn commands(&self, event: &Event) -> Vec<Command> {
+        use Command as C;
+        let queue = self.opening.queue();
+        let indexes =
+            |tickets: Vec<Ticket>| tickets.iter().filter_map(|ticket| queue.index_of(ticket)).collect();
+        let join = |ticket, subject: Option<Hash>, source| {
+            let pseudonyms = Some(Pseudonyms { subject, source });
+            let groups = subject.map(|_| self.opening.policy().groups.clone());
+            vec![C::JoinWith { ticket, joiner: Joiner { groups, pseudonyms } }]
+        };
+        match event.clone() {
+            Event::OpeningScheduled(e) => vec![C::Schedule(Box::new(Schedule {
+                title: e.title,
+                titles: e.titles,
+                poster: e.poster,
+                opens_at: e.opens_at,
+                drains_at: e.drains_at,
+                closes_at: e.closes_at,
+                policy: e.policy,
+                beacon: e.beacon,
+                plans: e.plans,
+                showings: e.showings,
+                seed_commitment: e.seed_commitment,
+                draw_key_id: e.draw_key_id,
+            }))],
+            Event::OpeningRescheduled(e) => vec![C::Reschedule {
+                title: Some(e.title),
+                titles: Some(e.titles),
+                poster: Some(e.poster),
+                opens_at: Some(e.opens_at),
+                drains_at: Some(e.drains_at),
+                closes_at: Some(e.closes_at),
+            }],
+            Event::PlanAdded(e) => vec![C::AddPlan { name: e.name, plan: Box::new(e.plan) }],
+            Event::ShowingAdded(e) => vec![C::AddShowing { showing: e.showing }],
+            Event::ShowingChanged(e) => vec![change_to(e.showing)],
+            Event::HallChanged(e) => vec![change_to(e.showing.clone()), C::AddShowing { showing: e.showing }],
+            Event::HouseSeatsReleased(e) => {
+                let before = self.released.get(&e.showing.showing).cloned().unwrap_or_default();
+                let more = e.showing.released.difference(&before).filter(|seat| !e.unblocked.contains(seat));
+                let seats = e.unblocked.iter().chain(more).cloned().collect();
+                vec![C::UnblockSeats { showing: e.showing.showing.clone(), seats }]
+            }
+            Event::SeatsBlocked(e) => match e.until {
+                Some(until) => self.withholding(e.at, until).into_iter().collect(),
+                None => vec![C::BlockSeats {
+                    showing: e.showing,
+                    seats: [e.seats, e.kept].concat(),
+                    reason: e.reason,
+                }],
+            },
+            Event::SeatsUnblocked(e) => {
+                vec![C::UnblockSeats { showing: e.showing, seats: e.seats }, C::OpenSeats]
+            }
+            Event::PolicyChanged(e) => {
+                let mut patch = json!(e.policy);
+                for field in json!(self.opening.policy()).as_object().unwrap().keys() {
+                    patch.as_object_mut().unwrap().entry(field).or_insert(Value::Null);
+                }
+                vec![C::ChangePolicy { patch }, C::StartPhase]
+            }
+            Event::MessageChanged(e) => vec![C::SetMessage { message: e.message }],
+            Event::OpeningOpened(_) => vec![C::Open],
+            Event::OpeningPaused(_) => vec![C::Pause],
+            Event::OpeningResumed(_) => vec![C::Resume],
+            Event::OpeningDrained(_) => vec![C::Drain, C::DrainOnTime],
+            Event::OpeningClosed(_) => vec![C::Close, C::CloseOnTime],
+            Event::RefusalsCounted(e) => {
+                vec![C::CountRefusals { since: e.since, by_reason: e.by_reason, by_seat: e.by_seat }]
+            }
+            Event::VisitorJoined(e) => join(e.ticket, e.subject, e.source),
+            Event::TicketMoved(e) => join(e.to, Some(e.subject), None),
+            Event::VisitorLeft(e) => vec![C::Leave { ticket: e.ticket }],
+            Event::LobbyClosed(e) => {
+                let mut cohort: Vec<_> =
+                    queue.all_now().filter(|it| !it.state.is_final()).map(|it| it.ticket).collect();
+                cohort.sort_unstable();
+                vec![C::CloseLobby { cohort_root: merkle_root(&cohort), count: e.count }]
+            }
+            Event::DrawHeld(e) => {
+                self.opening.draw_job(e.beacon).map(|job| job.run(Some(e.seed))).into_iter().collect()
+            }
+            Event::VisitorsAdmitted(e) => {
+                let count = u32::try_from(e.admitted.len()).unwrap();
+                vec![e.admission.map_or(C::AdmitNext, |admission| C::AdmitByHand { admission, count })]
+            }
+            Event::AdmissionsExpired(_) => vec![C::ExpireAdmissions],
+            Event::VisitorsWentAway(e) => vec![C::GoAway { indexes: indexes(e.tickets) }],
+            Event::VisitorsReturned(e) => vec![C::Return { indexes: indexes(e.tickets) }],
+            Event::VisitorEntered(e) => vec![C::Enter { ticket: e.ticket }],
+            Event::VisitsEnded(e) => e
+                .visits
+                .iter()
+                .map(|visit| C::LeaveWindow { ticket: visit.ticket })
+                .chain([C::EndVisits])
+                .collect(),
+            Event::VisitorWaitlisted(e) => vec![C::JoinWaitlist { ticket: e.ticket }],
+            Event::TicketsRemoved(e) => match e.source {
+                Some(source) => [false, true]
+                    .map(|signed_in| C::RemoveSource { source, signed_in, reason: e.reason.clone() })
+                    .into(),
+                None => e
+                    .visits
+                    .iter()
+                    .map(|it| C::Remove { ticket: it.ticket, reason: e.reason.clone() })
+                    .collect(),
+            },
+            Event::SourceRuled(e) => vec![C::RuleSource { source: e.source, rule: e.rule }],
+            Event::SeatsHeld(e) => {
+                let (hold, ticket, ticket_types) = (e.hold, e.ticket, types(&e.fares, &e.seats));
+                vec![C::Hold {
+                    hold,
+                    ticket,
+                    showing: e.showing,
+                    seats: e.seats,
+                    wheelchair: true,
+                    ticket_types,
+                }]
+            }
+            Event::HoldSwapped(e) => {
+                let ticket_types = types(&e.fares, &e.seats);
+                vec![C::Swap {
+                    hold: e.hold,
+                    ticket: e.ticket,
+                    seats: e.seats,
+                    wheelchair: true,
+                    ticket_types,
+                }]
+            }
+            Event::HoldExtended(e) => vec![
+                C::Extend { hold: e.hold, ticket: e.ticket, extension: e.extension },
+                C::ExtendForPayment { hold: e.hold },
+            ],
+            Event::PaymentStarted(e) => {
+                // An earlier deadline than the hold's leaves it as it is.
+                let asked = [e.pay_by, Some(Timestamp(e.at.0 + 1))];
+                asked.map(|pay_by| C::StartPayment { hold: e.hold, payment: e.payment, pay_by }).into()
+            }
+            Event::PaymentEnded(e) => vec![C::EndPayment { hold: e.hold, payment: e.payment }],
+            Event::HoldReleased(e) => {
+                [e.ticket, Ticket::HOUSE].map(|ticket| C::Release { hold: e.released.hold, ticket }).into()
+            }
+            Event::HoldsExpired(_) => vec![C::ExpireHolds],
+            Event::BookingConfirmed(e) => {
+                self.confirming(e.booking, e.hold, &e.payment_reference, None, &e.fares)
+            }
+            Event::RefundDue(e) => {
+                self.confirming(e.booking, e.hold, &e.payment_reference, e.seats, &e.fares)
+            }
+            Event::BookingCancelled(e) => {
+                let cancel = |seat| match e.blocked.clone() {
+                    Some(reason) => C::CancelAndBlock { booking: e.booking, seat, reason },
+                    None => C::Cancel { booking: e.booking, seat },
+                };
+                vec![cancel(None), cancel(e.freed.first().cloned()), C::CallOff { booking: e.booking }]
+            }
+            Event::BookingMoved(e) => vec![C::Move { booking: e.booking, seats: e.seats, block: e.blocked }],
+            Event::CheckedIn(e) => {
+                // An offline door may name a seat from before a move.
+                let asked = [e.seats].into_iter().chain((0..venue::SEATS).map(|at| vec![venue::seat(at)]));
+                let arrival = |seats| {
+                    let (reference, door) = (self.reference(e.booking)?, e.door.clone());
+                    Some(Arrival { reference, showing: None, door, seats, entered_at: Some(e.entered_at) })
+                };
+                asked
+                    .filter_map(arrival)
+                    .map(|arrival| C::CheckIn { check_in: e.check_in, arrival })
+                    .collect()
+            }
+            Event::CheckInUndone(e) => vec![C::UndoCheckIn { check_in: e.check_in }],
+            Event::CodeReplaced(e) => vec![C::ReplaceCode { booking: e.booking }],
+            Event::RefundPaid(e) => vec![C::PayBack { refund: e.refund }],
+            Event::WriterClaimed(_) | Event::WriterAlive(_) | Event::KeysChanged(_) => Vec::new(),
+        }
+    }
+
+    /// The command with the random number that leads to `until`, found by bisection.
+    fn withholding(&self, now: Timestamp, until: Timestamp) -> Option<Command> {
+        let (mut low, mut high) = (0, u32::MAX);
+        while low < high {
+            let random = low.midpoint(high);
+            let decided = self.decide(&Actor::Timer("any"), &Command::WithholdSeats { random }, now);
+            let Ok(Some(Event::SeatsBlocked(blocked))) = decided else { return None };
+            (low, high) = if blocked.until < Some(until) { (random + 1, high) } else { (low, random) };
+        }
+        Some(Command::WithholdSeats { random: low })
+    }
+
+    /// A payment may name its seats or not, and state amounts or not.
+    fn confirming(
+        &self,
+        booking: BookingId,
+        hold: HoldId,
+        payment: &PaymentReference,
+        seats: Option<Vec<SeatId>>,
+        fares: &Fares,
+    ) -> Vec<Command> {
+        let seats = seats.or_else(|| self.held.get(&hold).cloned());
+        let amounts =
+            fares.0.iter().filter_map(|(seat, fare)| Some((seat.clone(), fare.price.clone()?))).collect();
+        let ways = [(None, BTreeMap::new()), (seats.clone(), BTreeMap::new()), (seats, amounts)];
+        ways.map(|(seats, paid)| Command::Confirm {
+            booking,
+            hold,
+            payment_reference: payment.clone(),
+            seats,
+            paid,
+        })
+        .into()
+    }
+}
+
+/// The order of a policy's changed fields is that of the request's JSON.
+fn is_same(decided: Event, recorded: &Event) -> bool {
+    let sorted = |mut change: PolicyChanged| {
+        change.changed.sort_unstable();
+        change
+    };
+    match (decided, recorded) {
+        (Event::PolicyChanged(one), Event::PolicyChanged(other)) => sorted(one) == sorted(other.clone()),
+        (decided, _) => decided == *recorded,
+    }
+}
+
+fn types(fares: &Fares, seats: &[SeatId]) -> BTreeMap<SeatId, String> {
+    fares.only(seats).0.into_iter().filter_map(|(seat, fare)| Some((seat, fare.ticket_type?))).collect()
+}
+
+fn change_to(showing: Showing) -> Command {
+    let patch = ShowingPatch {
+        title: Some(showing.title),
+        titles: Some(showing.titles),
+        starts_at: Some(showing.starts_at),
+        time_zone: Some(showing.time_zone),
+        cancelled: Some(showing.cancelled),
+        plan: Some(showing.plan),
+        ends_at: Some(showing.ends_at),
+        venue: Some(showing.venue),
+        region: Some(showing.region),
+        external_id: Some(showing.external_id),
+        prices: Some(showing.prices),
+    };
+    Command::ChangeShowing { showing: showing.showing, patch }
+}
