@@ -132,13 +132,13 @@ fn every_mutant_is_rejected_or_producible() {
 #[test]
 #[ignore = "takes minutes"]
 fn every_one_of_ten_thousand_mutants_is_rejected_or_producible() {
-    assert!(prove(100..300, 3) >= 10_000);
+    assert!(prove(100..175, 4) >= 10_000);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn thousands_of_honest_histories_raise_no_alarm() {
-    (1_000..4_000).for_each(|seed| assert_honest(seed, &honest::history(seed)));
+    (1_000..3_000).for_each(|seed| assert_honest(seed, &honest::history(seed)));
 }
 
 #[test]

@@ -3,8 +3,10 @@
 use std::collections::BTreeMap;
 
 use serde_json::json;
+use usher_events::draw::{commitment, merkle_root};
 use usher_events::event::*;
-use usher_events::ids::{BookingId, CommandId, Hash, PaymentReference, ShowingId};
+use usher_events::ids::{Actor, BookingId, CommandId, Hash, PaymentReference, ShowingId};
+use usher_events::reference::BookingReference;
 use usher_log::record::{Headers, Record, chain, encode};
 use usher_log::tenure::{Stamp, named};
 use uuid::Uuid;
@@ -15,6 +17,7 @@ use crate::{BROKEN, NO_VERDICT, exit_code};
 
 const AT: Timestamp = Timestamp(1_800_000_000_000);
 const DRAWN: u64 = 77;
+const SEED: Hash = Hash([1; 32]);
 
 fn opening() -> OpeningId {
     OpeningId::new("rehearsal-1").unwrap()
@@ -22,6 +25,20 @@ fn opening() -> OpeningId {
 
 fn script() -> Script {
     Script::new(opening(), vec!["evening".to_owned()], None, 0.0)
+}
+
+fn actor_of(event: &Event) -> Actor {
+    if let Event::VisitorJoined(VisitorJoined { ticket, .. })
+    | Event::VisitorEntered(VisitorEntered { ticket, .. })
+    | Event::SeatsHeld(SeatsHeld { ticket, .. }) = event
+    {
+        return Actor::Visitor(*ticket);
+    }
+    match event.kind() {
+        "OpeningScheduled" | "VisitorsAdmitted" => Actor::Operator("kim".into()),
+        "BookingConfirmed" => Actor::Merchant("shop".into()),
+        _ => Actor::Timer("test"),
+    }
 }
 
 /// The log of one tenure that holds these events.
@@ -32,7 +49,8 @@ fn log(events: Vec<Event>) -> Vec<StoredRecord> {
     let mut before = Hash::default();
     let event = |(n, event): (u64, Event)| {
         let value = encode(&event).unwrap();
-        let (command_id, digest, actor) = (CommandId(Uuid::nil()), Hash::default(), "timer:test".into());
+        let (command_id, digest, actor) =
+            (CommandId(Uuid::nil()), Hash::default(), actor_of(&event).header());
         let tenure = named(DRAWN, 0);
         let mut headers = Headers { tenure, n, seq: n, command_id, digest, actor, chain: before };
         headers.chain = chain(&before, &opening(), &value, &headers);
@@ -62,8 +80,8 @@ fn scheduled(capacity: u32) -> Event {
     let seats = ["G7", "G8"].map(|seat| json!({"seat_guid": seat}));
     let hall = json!({"seating": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}});
     let showing = json!({"showing": "evening", "title": "Evening", "starts_at": AT.0, "plan": "hall"});
-    let event = json!({"at": AT.0, "title": "Rehearsal", "opens_at": AT.0, "drains_at": null, "closes_at": AT.0,
-        "policy": {"capacity": capacity}, "seed_commitment": Hash::default(), "draw_key_id": "a", "beacon": null,
+    let event = json!({"at": AT.0, "title": "Rehearsal", "opens_at": AT.0, "drains_at": null, "closes_at": AT.0 + 1,
+        "policy": {"capacity": capacity}, "seed_commitment": commitment(&SEED), "draw_key_id": "a", "beacon": null,
         "plans": {"hall": hall}, "showings": [showing]});
     Event::OpeningScheduled(serde_json::from_value(event).unwrap())
 }
@@ -81,12 +99,13 @@ fn joined(script: &Script, visitor: u32) -> Event {
 
 fn admitted(script: &Script, visitors: &[u32]) -> Event {
     let one = |visitor: &u32| Admitted { ticket: script.ticket(*visitor), number: visitor + 1 };
+    let serving_number = visitors.last().unwrap() + 1;
     VisitorsAdmitted {
         at: AT,
-        admission: None,
+        admission: Some(usher_events::ids::AdmissionId(Uuid::from_u128(serving_number.into()))),
         admitted: visitors.iter().map(one).collect(),
-        enter_by: AT,
-        serving_number: 0,
+        enter_by: AT.plus_s(120),
+        serving_number,
         next_admission_at: AT,
         waitlist: false,
     }
@@ -94,7 +113,7 @@ fn admitted(script: &Script, visitors: &[u32]) -> Event {
 }
 
 fn entered(script: &Script, visitor: u32) -> Event {
-    VisitorEntered { at: AT, ticket: script.ticket(visitor), leave_by: AT }.into()
+    VisitorEntered { at: AT, ticket: script.ticket(visitor), leave_by: AT.plus_s(600) }.into()
 }
 
 fn seats() -> Vec<SeatId> {
@@ -108,8 +127,8 @@ fn held(script: &Script, visitor: u32) -> Event {
         ticket: script.ticket(visitor),
         showing: ShowingId::new("evening").unwrap(),
         seats: seats(),
-        expires_at: AT,
-        leave_by: AT,
+        expires_at: AT.plus_s(300),
+        leave_by: AT.plus_s(600),
         fares: Default::default(),
     }
     .into()
@@ -126,7 +145,7 @@ fn booked(script: &Script, visitor: u32) -> Event {
         payment_reference: PaymentReference::new("p").unwrap(),
         late: false,
         visit_ended: true,
-        reference: None,
+        reference: Some(BookingReference::nth(&commitment(&SEED), 0).to_string()),
         fares: Default::default(),
     }
     .into()
@@ -134,7 +153,14 @@ fn booked(script: &Script, visitor: u32) -> Event {
 
 /// All three in line, with two places in the window.
 fn line(script: &Script) -> Vec<Event> {
-    vec![scheduled(2), joined(script, 0), joined(script, 1), joined(script, 2)]
+    let nobody = merkle_root(&[]);
+    let open = vec![
+        scheduled(2),
+        LobbyClosed { at: AT, cohort_root: nobody, count: 0 }.into(),
+        DrawHeld { at: AT, seed: SEED, beacon: None, order_root: nobody }.into(),
+        OpeningOpened { at: AT }.into(),
+    ];
+    after(open, [0, 1, 2].map(|visitor| joined(script, visitor)))
 }
 
 /// The first two may choose.
@@ -177,7 +203,7 @@ fn an_evening_in_order_breaks_nothing_and_ends_with_0() {
     let verdict = verdict(&script, after(line(&script), evening), &ledger);
     assert_eq!(broken(&verdict), BTreeMap::new());
     assert_eq!((verdict.held, exit_code(&verdict)), (Some(true), 0));
-    assert_eq!((verdict.records, verdict.totals.booked), (10, 2));
+    assert_eq!((verdict.records, verdict.totals.booked), (13, 2));
 }
 
 #[test]
@@ -233,14 +259,18 @@ fn a_record_of_a_broken_tenure_counts_for_nobody() {
     records.iter().for_each(|record| judge.see(0, record).unwrap());
     let ledger = told([(0, Acknowledged::Joined)]);
     let findings = judge.findings(&script, &ledger);
-    assert_eq!((judge.judge.void, findings[&Rule::Durable].broken), (4, 1));
+    assert_eq!((judge.judge.void, findings[&Rule::Durable].broken), (7, 1));
 }
 
 #[test]
 fn a_second_effect_and_another_number_are_found() {
     let script = script();
     let twice = after(after(line(&script), inside(&script)), [held(&script, 0), held(&script, 0)]);
-    assert_eq!(broken(&verdict(&script, twice, &Ledger::default())), BTreeMap::from([(Rule::Once, 1)]));
+    assert_eq!(
+        broken(&verdict(&script, twice, &Ledger::default())),
+        BTreeMap::from([(Rule::Durable, 1), (Rule::Once, 1)]),
+        "the audit also rejects the reused id"
+    );
     let other = told([(2, Acknowledged::Numbered(4))]);
     assert_eq!(broken(&verdict(&script, line(&script), &other)), BTreeMap::from([(Rule::Kept, 1)]));
 }
