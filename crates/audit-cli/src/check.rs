@@ -205,6 +205,11 @@ fn evidence_text(found: &Findings) -> String {
             "  WARNING the record at {position} was not checked: the organiser excluded it (writer.pass_over)\n"
         );
     }
+    if found.evidence.legacy_records > 0 {
+        let events = some(found.evidence.legacy_records, "event", "events");
+        text +=
+            &format!("  note    {events} came from usher 0.2 or older, so only that release's rules apply\n");
+    }
     if let Some(published) = &found.compared.published {
         let checkpoints = some(published.checkpoints, "checkpoint", "checkpoints");
         let mut says = format!("the published heads are signed: {checkpoints}");

@@ -1,5 +1,6 @@
 //! A log, read once from its beginning, with who waits told how far it is.
 
+use std::collections::BTreeMap;
 use std::io::IsTerminal;
 
 use indicatif::{ProgressBar, ProgressStyle};
@@ -13,13 +14,18 @@ use usher_config::Config;
 use usher_events::ids::OpeningId;
 use usher_http::as_of::AsOf;
 use usher_log::Partition;
+use usher_log::embedded::Appended;
 use usher_log::partition::partition_of;
-use usher_log::record::Offset;
+use usher_log::record::{Offset, StoredRecord};
 
 use super::{Failure, OfOpening, Source};
 
 /// After so many records whoever waits is told.
 const TELL_EVERY: u64 = 4_096;
+
+/// How much is read before it is checked, and roughly what a record takes besides its event.
+const BATCH_BYTES: usize = 8 * 1024 * 1024;
+const RECORD_BYTES: usize = 256;
 
 /// What was read.
 pub(super) struct Read {
@@ -57,6 +63,8 @@ pub(super) struct Opened {
     /// Where the log ends, if it is an extract.
     extracted: Option<Trailer>,
     reading: Reading,
+    /// The end of the log, or the error, that came after the last batch.
+    interruption: Option<Result<(), Failure>>,
 }
 
 impl Opened {
@@ -115,6 +123,7 @@ impl Opened {
             only,
             extracted,
             reading,
+            interruption: None,
         })
     }
 
@@ -138,24 +147,51 @@ impl Opened {
         as_of: Option<&AsOf>,
         each: &mut impl FnMut(&Seen<'_>),
     ) -> Result<bool, Failure> {
-        let Some(appended) = self.reading.source().more().await.map_err(Failure::log)? else {
-            return Ok(false);
-        };
-        let partition = appended.partition;
-        let meant = self.positions.iter_mut().find(|(meant, _)| *meant == partition);
-        let Some((_, position)) = meant else { return Ok(true) };
-        let until = as_of.map_or(Offset::MAX, |as_of| as_of.position(partition));
-        for stored in appended.records.iter().filter(|stored| stored.offset < until) {
-            *position = stored.offset + 1;
+        if let Some(interruption) = self.interruption.take() {
+            return interruption.map(|()| false);
+        }
+        let batches = self.read_ahead(as_of).await;
+        if batches.is_empty()
+            && let Some(interruption) = self.interruption.take()
+        {
+            return interruption.map(|()| false);
+        }
+        for (partition, records) in batches {
             let is_checked = |opening: &OpeningId| self.only.as_ref().is_none_or(|only| only == opening);
-            if self.pass_over.contains(&(partition, stored.offset))
-                && stored.record.key.as_ref().is_some_and(is_checked)
-            {
-                self.judge.evidence.excluded.push(format!("{partition}.{}", stored.offset));
-            }
-            each(&self.judge.see(partition, stored).map_err(Failure::log)?);
+            let excluded = records.iter().filter(|stored| {
+                self.pass_over.contains(&(partition, stored.offset))
+                    && stored.record.key.as_ref().is_some_and(is_checked)
+            });
+            self.judge
+                .evidence
+                .excluded
+                .extend(excluded.map(|stored| format!("{partition}.{}", stored.offset)));
+            self.judge.see_all(partition, &records, &mut *each).map_err(Failure::log)?;
         }
         Ok(true)
+    }
+
+    /// Enough records for other threads to decode them ahead of the rules. A file's appends are mostly small.
+    async fn read_ahead(&mut self, as_of: Option<&AsOf>) -> BTreeMap<Partition, Vec<StoredRecord>> {
+        let (mut batches, mut size) = (BTreeMap::<_, Vec<_>>::new(), 0);
+        while size < BATCH_BYTES {
+            let Appended { partition, mut records } = match self.reading.source().more().await {
+                Ok(Some(appended)) => appended,
+                other => {
+                    self.interruption = Some(other.map(drop).map_err(Failure::log));
+                    break;
+                }
+            };
+            size += RECORD_BYTES
+                + records.iter().map(|stored| RECORD_BYTES + stored.record.value.len()).sum::<usize>();
+            records.retain(|stored| as_of.is_none_or(|as_of| stored.offset < as_of.position(partition)));
+            let meant = self.positions.iter_mut().find(|(meant, _)| *meant == partition);
+            if let Some(((_, position), last)) = meant.zip(records.last()) {
+                *position = last.offset + 1;
+                batches.entry(partition).or_default().append(&mut records);
+            }
+        }
+        batches
     }
 
     /// Whether everything before `position` was read.

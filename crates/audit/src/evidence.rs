@@ -15,4 +15,6 @@ pub struct Evidence {
     pub records: u64,
     /// Positions of records that were not checked, because the organiser excluded them (`writer.pass_over`).
     pub excluded: Vec<String>,
+    /// Records whose writer claimed to be a release with fewer rules. Only those rules were checked.
+    pub legacy_records: u64,
 }

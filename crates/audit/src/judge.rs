@@ -313,6 +313,7 @@ impl Judge {
             return Ok(Seen::Nothing);
         }
         let counted = Counted { partition, stored, opening, event };
+        self.evidence.legacy_records += u64::from(self.referee.has_legacy_writer(partition));
         self.referee.see(counted.fact());
         Ok(Seen::Counted(counted))
     }

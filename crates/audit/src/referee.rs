@@ -150,9 +150,9 @@ pub struct Referee {
 impl Referee {
     /// Takes note of the next event that counts.
     pub fn see(&mut self, fact: Fact<'_>) {
+        let is_legacy = self.has_legacy_writer(fact.partition);
         let new = || Box::new(Watched { partition: fact.partition, ..Watched::default() });
         let watched = self.openings.entry_ref(fact.opening).or_insert_with(new);
-        let is_legacy = self.writers.get(&fact.partition).is_some_and(|writer| writer.is_legacy);
         let mut check = Check::new(fact, is_legacy, &mut self.totals);
         watched.performances.see(fact.opening, fact.event, &watched.sale);
         watched.sale.see(&mut check);
@@ -174,6 +174,10 @@ impl Referee {
     /// current one.
     pub fn written_by(&mut self, partition: Partition, version: &str) {
         self.writers.entry(partition).or_default().is_legacy = version == LEGACY_VERSION;
+    }
+
+    pub(crate) fn has_legacy_writer(&self, partition: Partition) -> bool {
+        self.writers.get(&partition).is_some_and(|writer| writer.is_legacy)
     }
 
     pub(crate) fn note(&mut self, offset: Offset, opening: &OpeningId, broken: Broken) {

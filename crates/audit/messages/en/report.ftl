@@ -124,6 +124,7 @@ evidence = the log was compared with { $checkpoints } and { $receipts }, which c
    *[other] Cosigned by: { $names }.
 }
 notice-excluded = The organiser excluded records from this audit, so they were not checked. Ask why. Positions: { $positions }.
+notice-legacy = According to the log, usher 0.2 or older wrote { $n } of these records. They were checked against that release’s rules, which are fewer.
 notice-omitted = Reasons and messages typed by staff are omitted from this report, as are the details of any violation, because they can contain names.
 
 ## Checks

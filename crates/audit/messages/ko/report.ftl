@@ -112,6 +112,7 @@ evidence = 로그를 { $checkpoints }, { $receipts }와 대조했습니다. 대�
    *[other] 공동 서명한 증인: { $names }.
 }
 notice-excluded = 주최 측이 일부 기록을 감사에서 제외하여 검사하지 못했습니다. 이유를 문의하세요. 위치: { $positions }.
+notice-legacy = 로그에 따르면 기록 { $n }개는 usher 0.2 이하 버전이 작성했습니다. 이 기록은 해당 버전의 더 적은 규칙으로만 검사했습니다.
 notice-omitted = 직원이 입력한 사유와 안내문, 위반 사항의 세부 내용은 이름이 들어 있을 수 있어 이 보고서에서 생략했습니다.
 
 ## Checks

@@ -30,6 +30,8 @@ impl Page<'_> {
                 p.notice { b { (t!(self, "notice-evidence")) } " " (self.evidence()) }
                 @let excluded = &self.figures.evidence.excluded;
                 @if !excluded.is_empty() { p.notice { b { (t!(self, "notice-excluded", positions = excluded.join(", "))) } } }
+                @let legacy = self.figures.evidence.legacy_records;
+                @if legacy > 0 { p.notice { (t!(self, "notice-legacy", n = legacy)) } }
                 @if self.figures.reasons_omitted { p.notice { (t!(self, "notice-omitted")) } }
                 (self.benefit_summary())
             }

@@ -226,6 +226,7 @@ fn the_verdict_is_qualified_by_the_state_of_the_opening_its_draw_and_the_evidenc
         receipts: 1,
         records: 30,
         excluded: vec!["0.7".to_owned()],
+        legacy_records: 3,
     };
     with_report(&log, &judge, Language::English, |report| {
         let page = report.html();
@@ -235,6 +236,7 @@ fn the_verdict_is_qualified_by_the_state_of_the_opening_its_draw_and_the_evidenc
                 WARNING,
                 "2 signed checkpoints and 1 receipt, which cover the first 30 of its 41 records. Cosigned by: witness.example.",
                 "so they were not checked. Ask why. Positions: 0.7.",
+                "usher 0.2 or older wrote 3 of these records",
             ],
         );
         says(
