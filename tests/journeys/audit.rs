@@ -61,7 +61,7 @@ async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
     assert_eq!(code, 0, "{said}");
     assert!(said.starts_with("Every rule held"), "{said}");
     assert!(
-        said.contains("held    the screens show what the log says (2 seats, 3 tickets, and the line)"),
+        said.contains("held    the screens show what the log says (2 seats, 3 tickets, and the queue)"),
         "{said}"
     );
     let (code, said) = audit(dir.path(), &format!("why --opening audited --ticket {}", third.ticket)).await;
