@@ -25,6 +25,7 @@ mod showings;
 #[cfg(test)]
 mod tests;
 mod tickets;
+mod timers;
 
 use std::collections::BTreeMap;
 use std::fmt;

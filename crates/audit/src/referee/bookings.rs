@@ -89,6 +89,13 @@ pub(super) struct Bookings {
     pub(super) owed: HashMap<RefundId, (u32, u64)>,
 }
 
+impl Bookings {
+    /// Whether the booking that a timer cancels next was paid for, if there is one.
+    pub(super) fn is_next_called_off_paid(&self) -> Option<bool> {
+        Some(self.list[self.list.find(self.called_off.first()?.0.as_bytes())?].is_paid)
+    }
+}
+
 impl Sale {
     pub(super) fn add_booking(
         &mut self,

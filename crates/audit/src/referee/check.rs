@@ -62,17 +62,23 @@ pub(super) struct Check<'a> {
     pub(super) totals: &'a mut Totals,
     named: Vec<Broken>,
     general: Option<Broken>,
+    earlier: Option<Broken>,
 }
 
 impl<'a> Check<'a> {
     pub(super) fn new(fact: Fact<'a>, is_legacy: bool, totals: &'a mut Totals) -> Self {
         let (at, by) = (fact.event.at(), By::read(fact.actor));
-        Self { fact, at, by, is_legacy, totals, named: Vec::new(), general: None }
+        Self { fact, at, by, is_legacy, totals, named: Vec::new(), general: None, earlier: None }
     }
 
     /// Reports a violation of one of the named rules.
     pub(super) fn broke(&mut self, broken: Broken) {
         self.named.push(broken);
+    }
+
+    /// Reports a violation that lies before the event, and so hides none of the event's own.
+    pub(super) fn also_broke(&mut self, broken: Broken) {
+        self.earlier = Some(broken);
     }
 
     /// Checks a precondition.
@@ -120,7 +126,9 @@ impl<'a> Check<'a> {
     /// One falsified value usually fails several checks. The named rules describe it best; without one, the first
     /// failed check stands for the event.
     pub(super) fn violations(self) -> Vec<Broken> {
-        if self.named.is_empty() { self.general.into_iter().collect() } else { self.named }
+        let mut all = if self.named.is_empty() { self.general.into_iter().collect() } else { self.named };
+        all.extend(self.earlier);
+        all
     }
 }
 

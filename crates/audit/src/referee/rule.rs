@@ -174,6 +174,8 @@ pub enum Broken {
     PhaseNotAnnounced,
     #[error("the phase that was announced for {starts_at} had not started")]
     PhaseLate { starts_at: Timestamp },
+    #[error("{event} was recorded after a deadline, without the {missing} that had to come first")]
+    TimerSkipped { event: &'static str, missing: &'static str },
     #[error("{event} was not possible: it requires {requires}")]
     Precondition { event: &'static str, requires: &'static str },
     #[error("{event} has `{field}` {found}, but it must be {expected}")]
@@ -238,7 +240,10 @@ impl Broken {
                 Rule::Returns
             }
             Self::PhaseNotAnnounced | Self::PhaseLate { .. } => Rule::Phases,
-            Self::Precondition { .. } | Self::Field { .. } | Self::Actor { .. } => Rule::Events,
+            Self::TimerSkipped { .. }
+            | Self::Precondition { .. }
+            | Self::Field { .. }
+            | Self::Actor { .. } => Rule::Events,
             Self::Changed
             | Self::Missing { .. }
             | Self::Obeyed { .. }

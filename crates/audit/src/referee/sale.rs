@@ -19,6 +19,7 @@ use super::returns::Returns;
 use super::seats::Seats;
 use super::setup::Announced;
 use super::tickets::Tickets;
+use super::timers::Timers;
 
 /// One opening, as its events describe it.
 #[derive(Debug, Default)]
@@ -37,6 +38,7 @@ pub(super) struct Sale {
     pub(super) returns: Returns,
     pub(super) holds: Holds,
     pub(super) bookings: Bookings,
+    pub(super) timers: Timers,
     /// The ids that clients chose, except those of holds and bookings.
     pub(super) ids: HashSet<[u8; 16]>,
     /// Payment references are only compared, so a keyed hash stands for them.
@@ -53,6 +55,7 @@ impl Sale {
             check.require(!self.is_archived(check.at), "an opening that is not archived");
         }
         self.check_phase(check);
+        self.check_timers(check);
         self.dispatch(check);
         self.review_returns(check.at);
     }

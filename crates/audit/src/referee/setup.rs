@@ -19,7 +19,7 @@ pub(super) struct Announced {
     poster: Option<String>,
     message: Option<String>,
     pub(super) opens_at: Timestamp,
-    drains_at: Option<Timestamp>,
+    pub(super) drains_at: Option<Timestamp>,
     pub(super) closes_at: Timestamp,
 }
 

@@ -39,7 +39,7 @@ pub(super) fn holds(history: &History) -> Table<'_> {
             Cell::List(names),
             outcome.into(),
             kept.into(),
-            booking.map_or(0, |booking| booking.seats.len() - kept).into(),
+            booking.map_or(0, |booking| booking.seats.len().saturating_sub(kept)).into(),
             refunds.get(&at).cloned().into(),
             hold.began().at.into(),
             hold.paid_since.map(|moment| moment.at).into(),

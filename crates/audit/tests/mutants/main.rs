@@ -9,7 +9,7 @@ mod mutate;
 mod oracle;
 mod venue;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use rand::SeedableRng;
@@ -17,7 +17,7 @@ use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use usher_audit::judge::Judge;
 use usher_audit::referee::{Broken, Violation};
-use usher_events::event::Event;
+use usher_events::event::{Event, MessageChanged};
 
 use crate::history::{Step, sealed};
 use crate::mutate::Mutator;
@@ -58,6 +58,16 @@ fn replayed(seed: u64, steps: &[Step]) -> Vec<Oracle> {
     states
 }
 
+/// Whether a violation is about a missing timer event, and the aggregate agrees that one was due.
+fn skips_timer(found: &Violation, mutant: &[Step], from: usize, states: &[Oracle]) -> bool {
+    let (mut oracle, at) = (states[from].clone(), usize::try_from(found.offset).unwrap());
+    matches!(
+        found.broken,
+        Broken::PhaseLate { .. } | Broken::NotWithheld { .. } | Broken::TimerSkipped { .. }
+    ) && mutant[from..at].iter().all(|step| oracle.produces(step))
+        && oracle.opening.due(mutant[at].event.at()).is_some()
+}
+
 /// Judges a mutant that differs from its history from `from` on. It is cut off after its first impossible event,
 /// so that later events cannot give it away.
 fn judge(row: &mut Row, mutant: &[Step], from: usize, states: &[Oracle]) -> Result<(), String> {
@@ -72,9 +82,7 @@ fn judge(row: &mut Row, mutant: &[Step], from: usize, states: &[Oracle]) -> Resu
         }
         (Some(at), Some(found)) if found.offset == at as u64 => row.rejected += 1,
         // The aggregate leaves it to the writer to run due timers before a command.
-        (_, Some(Violation { broken: Broken::PhaseLate { .. } | Broken::NotWithheld { .. }, .. })) => {
-            row.rejected += 1;
-        }
+        (_, Some(found)) if skips_timer(&found, mutant, from, states) => row.rejected += 1,
         (_, Some(found)) => {
             row.false_alarms += 1;
             return Err(format!("false alarm: {found}: {}", mutant[found.offset as usize]));
@@ -127,6 +135,39 @@ fn prove(seeds: Range<u64>, each: usize) -> usize {
 #[test]
 fn every_mutant_is_rejected_or_producible() {
     prove(0..24, 1);
+}
+
+#[test]
+fn a_log_without_a_due_timer_event_is_rejected_by_the_next_command() {
+    let kinds = [
+        "AdmissionsExpired",
+        "BookingCancelled",
+        "HoldsExpired",
+        "LobbyClosed",
+        "OpeningClosed",
+        "OpeningDrained",
+        "OpeningOpened",
+        "SeatsUnblocked",
+        "VisitsEnded",
+    ];
+    let mut found = BTreeSet::new();
+    for steps in (0..24).map(honest::history) {
+        let is_timer = |step: &Step| step.actor.starts_with("timer:");
+        for (at, step) in steps.iter().enumerate().filter(|(_, step)| is_timer(step)) {
+            if found.contains(step.event.kind()) || !kinds.contains(&step.event.kind()) {
+                continue;
+            }
+            // A new message depends on nothing, so only the omission can give it away.
+            let message = MessageChanged { at: step.event.at(), message: Some("A new message".to_owned()) };
+            let mutant = [&steps[..at], &[Step::new("operator:kim", message.into())]].concat();
+            if let Some(Violation { broken: Broken::TimerSkipped { missing, .. }, .. }) =
+                first_violation(&mutant)
+            {
+                found.insert(missing);
+            }
+        }
+    }
+    assert_eq!(Vec::from_iter(found), kinds);
 }
 
 #[test]

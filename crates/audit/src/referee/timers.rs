@@ -1,0 +1,71 @@
+//! The writer runs every due timer before it decides a command, so no command can outlive a deadline.
+
+use usher_events::event::Event;
+use usher_events::states::OpeningState;
+use usher_events::time::Timestamp;
+
+use super::Broken;
+use super::check::{By, Check};
+use super::sale::Sale;
+
+/// After this many timer events in a row, the writer lets one command pass.
+const TIMERS_AT_ONCE: u32 = 1_024;
+
+#[derive(Debug, Default)]
+pub(super) struct Timers {
+    /// How many of the latest events were timers'.
+    in_a_row: u32,
+    has_legacy_events: bool,
+    /// One omission is reported once, and not for every later event.
+    is_reported: bool,
+}
+
+impl Sale {
+    pub(super) fn check_timers(&mut self, check: &mut Check<'_>) {
+        self.timers.has_legacy_events |= check.is_legacy;
+        let (is_timer, in_a_row) = (check.by == By::Timer, self.timers.in_a_row);
+        self.timers.in_a_row = if is_timer { in_a_row.saturating_add(1) } else { 0 };
+        // Admissions are the last timer to run.
+        let comes_after_timers = !is_timer || matches!(check.fact.event, Event::VisitorsAdmitted(_));
+        // No timer runs while the draw is computed.
+        let is_drawing = self.state != OpeningState::Scheduled && !self.lobby.is_drawn;
+        if !self.exists || !comes_after_timers || is_drawing || check.is_legacy || in_a_row >= TIMERS_AT_ONCE
+        {
+            return;
+        }
+        let overdue = self.overdue(check.at);
+        if let Some(missing) = overdue.filter(|_| !self.timers.is_reported) {
+            check.also_broke(Broken::TimerSkipped { event: check.fact.event.kind(), missing });
+        }
+        self.timers.is_reported = overdue.is_some();
+    }
+
+    /// The type of the first event that timers should have written by `now`.
+    fn overdue(&self, now: Timestamp) -> Option<&'static str> {
+        use OpeningState::{Closed, Drawing, Open, Paused, Scheduled};
+        let is_due = |deadline: Option<Timestamp>| deadline.is_some_and(|deadline| deadline <= now);
+        let earlier = [
+            ("LobbyClosed", self.state == Scheduled && self.announced.opens_at <= now),
+            ("OpeningOpened", self.state == Drawing),
+            ("OpeningDrained", matches!(self.state, Open | Paused) && is_due(self.announced.drains_at)),
+            ("SeatsUnblocked", is_due(self.next_unblock().map(|((time, _), _)| *time))),
+            ("HoldsExpired", is_due(self.holds.ending.first().map(|(time, ..)| *time))),
+        ];
+        let later = [
+            ("BookingCancelled", !self.bookings.called_off.is_empty()),
+            ("AdmissionsExpired", is_due(self.tickets.entering.first().map(|(time, _)| *time))),
+            ("VisitsEnded", is_due(self.tickets.leaving.first().map(|(time, _)| *time))),
+            ("OpeningClosed", !matches!(self.state, Scheduled | Closed) && self.announced.closes_at <= now),
+        ];
+        // During an upgrade, a cancellation that older instances could not read waits, and the later timers with it.
+        let may_wait = self
+            .bookings
+            .is_next_called_off_paid()
+            .is_some_and(|is_paid| !is_paid || self.timers.has_legacy_events);
+        earlier
+            .into_iter()
+            .chain(later.into_iter().filter(|_| !may_wait))
+            .find(|(_, is_due)| *is_due)
+            .map(|(kind, _)| kind)
+    }
+}
