@@ -172,7 +172,7 @@ impl<'a> Finder<'a> {
 
     fn acts(&mut self) {
         let history = self.history;
-        let (mut released, mut cancelled_by) = (HashSet::new(), BTreeMap::new());
+        let (mut released, mut cancelled_by) = (HashSet::new(), BTreeMap::<_, &str>::new());
         for act in &history.acts {
             let case = Case::new(act.when, &act.actor);
             if !act.is_by_hand() {
@@ -183,7 +183,7 @@ impl<'a> Finder<'a> {
                 {
                     self.free(
                         BenefitKind::Reassignment,
-                        Case::new(act.when, *actor),
+                        Case::new(act.when, actor),
                         &event.showing,
                         &event.freed,
                     );
