@@ -13,9 +13,10 @@ use usher_log::record::StoredRecord;
 
 use super::{Fault, Judge, Seen, chained};
 
-/// How many records a thread prepares at a time, and how many such chunks may wait for the rules.
+/// How many records a thread prepares at a time.
 const CHUNK: usize = 256;
-const CHUNKS_AHEAD: usize = 8;
+/// How many chunks may wait for the rules. A thread that blocks is often woken on the rules' own core.
+const CHUNKS_AHEAD: usize = 128;
 /// The rules keep up with no more threads than this.
 const MAX_THREADS: usize = 3;
 
