@@ -2,7 +2,7 @@
 // `usher audit` with what outsiders kept: receipts and checkpoints. No browser is involved.
 
 import assert from "node:assert/strict";
-import { spawn, spawnSync } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -49,7 +49,9 @@ async function watch(log, folder, during) {
 /** A data directory with the log as it is now. @param {string} name */
 function copyOfLog(name) {
   mkdirSync(join(service.dir, name));
-  for (const file of ["log.usher", "receipt.key"]) copyFileSync(join(service.dir, file), join(service.dir, name, file));
+  // A plain copy of a file that is being written can be torn.
+  execFileSync(BINARY, ["log", "copy", "--from", ".", "--to", join(name, "log.usher")], { cwd: service.dir, env: {}, stdio: "pipe" });
+  copyFileSync(join(service.dir, "receipt.key"), join(service.dir, name, "receipt.key"));
   return name;
 }
 
