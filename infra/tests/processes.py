@@ -1,20 +1,27 @@
 """Starting local processes, and waiting for them."""
 
+import random
 import socket
 import subprocess
 import time
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import Any
 
 WITHIN_S = 120
 
 
+# Below the ports of `compose/stack` and those that the system assigns, so that nothing takes one before it is used.
+_PORTS = random.sample(range(11_000, 16_000), k=5_000)
+
+
 def free_port() -> int:
-    with socket.socket() as free:
-        free.bind(("127.0.0.1", 0))
-        return int(free.getsockname()[1])
+    while True:
+        port = _PORTS.pop()
+        with socket.socket() as free, suppress(OSError):
+            free.bind(("127.0.0.1", port))
+            return port
 
 
 def is_listening(port: int) -> bool:

@@ -7,7 +7,7 @@ import { createServer as createProxyServer, request } from "node:http";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { generateKeyPairSync, randomUUID, sign } from "node:crypto";
+import { generateKeyPairSync, randomInt, randomUUID, sign } from "node:crypto";
 import { chromium } from "playwright-core";
 
 export const KEY = "an-operator-key-for-the-tests-of-pages";
@@ -21,13 +21,22 @@ const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-ru
 export const PATIENCE_MS = 90_000;
 const AXE = readFileSync(new URL("node_modules/axe-core/axe.min.js", import.meta.url), "utf8");
 
-export const freePort = () => new Promise((done) => {
-  const server = createServer();
-  server.listen(0, "127.0.0.1", () => {
-    const { port } = server.address();
-    server.close(() => done(port));
-  });
+const isFree = (port) => new Promise((done) => {
+  const server = createServer().on("error", () => done(false));
+  server.listen(port, "127.0.0.1", () => server.close(() => done(true)));
 });
+
+const PORTS = 5_000;
+let portsTried = randomInt(PORTS);
+
+/** A port below those of `compose/stack` and those that the system assigns, so that nothing takes it before it is used. */
+export async function freePort() {
+  for (let left = PORTS; left > 0; left -= 1) {
+    const port = 11_000 + (portsTried++ % PORTS);
+    if (await isFree(port)) return port;
+  }
+  throw new Error("no port is free");
+}
 
 /** What the processes of usher get of the surroundings. */
 const surroundings = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("USHER_")));

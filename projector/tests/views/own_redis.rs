@@ -1,6 +1,7 @@
 //! A Redis of one test's own, for what nobody else should suffer from.
 
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
@@ -8,9 +9,14 @@ use tempfile::TempDir;
 /// How long a server may take until it serves.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// A port that nobody listens on.
+/// A port that nobody listens on, and that no other test of this process gets. It is below the ports of
+/// `compose/stack` and those that the system assigns, so nothing takes it before it is used, or between two uses.
 pub(crate) fn free_port() -> u16 {
-    std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port()
+    static TRIED: AtomicU32 = AtomicU32::new(0);
+    const PORTS: u32 = 5_000;
+    let first = std::process::id() % 50 * 100;
+    let next = |_| u16::try_from(11_000 + (first + TRIED.fetch_add(1, Ordering::Relaxed)) % PORTS).unwrap();
+    (0..PORTS).map(next).find(|port| std::net::TcpListener::bind(("127.0.0.1", *port)).is_ok()).unwrap()
 }
 
 /// A server with nothing in it, which ends with this.
