@@ -1,17 +1,13 @@
 //! Bookings projected into Postgres, against a bare COPY of the same rows.
 //!
-//! `compose/stack run -- cargo bench --bench bookings`. Both sides write the
+//! `benches/run bookings`. Both sides write the
 //! rows in transactions of as many bookings, into tables with the same keys.
 //! How many: `USHER_BENCH_BOOKINGS`.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
-
 use std::time::{Duration, Instant};
 
-use shared::stage::ticket;
-use shared::{Limit, Pairs, ROUNDS, from_environment};
+use crate::shared::stage::ticket;
+use crate::shared::{Limit, Pairs, ROUNDS, from_environment};
 use sqlx::postgres::PgPoolCopyExt;
 use usher_events::event::{BookingConfirmed, Event, OpeningScheduled, SeatsHeld, WriterClaimed};
 use usher_events::ids::{
@@ -202,10 +198,10 @@ impl Database {
     }
 }
 
-fn main() {
+pub(crate) fn run() {
     let bookings = u32::try_from(from_environment("USHER_BENCH_BOOKINGS", 100_000)).unwrap();
     let runtime = tokio::runtime::Runtime::new().unwrap();
-    let mut pairs = Pairs::new("bookings projected into Postgres against COPY", "per second");
+    let mut pairs = Pairs::new("Bookings projected into Postgres / `COPY` of the same rows", "/s");
     runtime.block_on(async {
         let records = sold(bookings);
         let (first, rest) = records.split_at(2);

@@ -1,10 +1,8 @@
 //! How long the draw of a large lobby takes, and what it does to the joins
 //! of another opening of the same partition meanwhile.
 //!
-//! `cargo bench --bench draw`. Sizes: `USHER_BENCH_VISITORS` (1,000,000),
+//! `benches/run draw`. Sizes: `USHER_BENCH_VISITORS` (1,000,000),
 //! `USHER_BENCH_JOINS` a second of the other opening (1,000).
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -31,6 +29,8 @@ use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::Store;
 use uuid::Uuid;
 
+use crate::shared::{Limit, Pairs, from_environment, percentile, tell};
+
 /// One partition: both openings are in it.
 const PARTITIONS: u32 = 1;
 /// Joins of the lobby that are under way at once.
@@ -42,10 +42,6 @@ const MOST_S: f64 = 3.0;
 /// How much slower the joins may be meanwhile, at the 99th percentile.
 const MOST_TIMES: f64 = 2.0;
 const SEED: Hash = Hash([7; 32]);
-
-fn from_environment(name: &str, default: u32) -> u32 {
-    std::env::var(name).map_or(default, |text| text.parse().expect("a number"))
-}
 
 fn ticket(kind: u8, number: u32) -> Ticket {
     Ticket(sha2::Sha256::new().chain_update([kind]).chain_update(number.to_be_bytes()).finalize().into())
@@ -272,13 +268,7 @@ impl Steady {
     }
 }
 
-fn percentile(mut times: Vec<Duration>, share: f64) -> f64 {
-    times.sort_unstable();
-    let at = ((times.len() as f64 * share).ceil() as usize).clamp(1, times.len()) - 1;
-    times[at].as_secs_f64() * 1e3
-}
-
-async fn whole(visitors: u32, per_second: u32) -> bool {
+async fn whole(visitors: u32, per_second: u32) {
     println!("a draw of {visitors}, and {per_second} joins a second of another opening of its partition");
     let dir = tempfile::tempdir().unwrap();
     let stage = Stage::new(dir.path()).await;
@@ -323,8 +313,12 @@ async fn whole(visitors: u32, per_second: u32) -> bool {
     let drawn = stage.taken_at(&crowd, "DrawHeld").await;
     let opened = stage.taken_at(&crowd, "OpeningOpened").await;
 
-    let between = |(from, to): (Timestamp, Timestamp)| -> Vec<Duration> {
-        joins.iter().filter(|(at, _)| (from..to).contains(at)).map(|(_, took)| *took).collect()
+    let between = |(from, to): (Timestamp, Timestamp)| -> Vec<f64> {
+        joins
+            .iter()
+            .filter(|(at, _)| (from..to).contains(at))
+            .map(|(_, took)| took.as_secs_f64() * 1e6)
+            .collect()
     };
     let (before, meanwhile) = (between(quiet), between((opens_at, shown)));
     let seconds = |at: Timestamp| at.ms_since(opens_at) as f64 / 1e3;
@@ -334,36 +328,18 @@ async fn whole(visitors: u32, per_second: u32) -> bool {
         seconds(opened),
         seconds(shown)
     );
-    let mut within = true;
-    for share in [0.5, 0.99] {
-        let (quiet, busy) = (percentile(before.clone(), share), percentile(meanwhile.clone(), share));
-        println!(
-            "  joins, p{:.0}: {quiet:.2} ms before ({}), {busy:.2} ms meanwhile ({})",
-            share * 100.0,
-            before.len(),
-            meanwhile.len()
-        );
-        if share > 0.9 {
-            within &= told("p99 of the joins meanwhile, times", busy / quiet, MOST_TIMES);
-        }
-    }
-    within &= told("seconds until the draw is held", seconds(drawn), MOST_S);
+    tell(&format!("Time to draw a lobby of {visitors}"), seconds(drawn), "s", Limit::AtMost(MOST_S));
+    let mut pairs = Pairs::new("p99 of joins in the same partition, during the draw / before it", "µs");
+    pairs.add(percentile(meanwhile, 0.99), percentile(before, 0.99));
+    pairs.tell(Limit::AtMost(MOST_TIMES));
     stage.projections.stop().await;
     let threads = stage.threads;
     tokio::task::spawn_blocking(move || threads.stop()).await.unwrap();
-    within
 }
 
-fn told(what: &str, measured: f64, most: f64) -> bool {
-    let verdict = if measured <= most { "ok" } else { "OVER" };
-    println!("  {verdict:<4} {what}: {measured:.2}, at most {most:.2}");
-    measured <= most
-}
-
-fn main() -> std::process::ExitCode {
-    let visitors = from_environment("USHER_BENCH_VISITORS", 1_000_000);
+pub(crate) fn run() {
+    let visitors = from_environment("USHER_BENCH_VISITORS", 1_000_000) as u32;
     parts(visitors);
     let runtime = tokio::runtime::Runtime::new().unwrap();
-    let within = runtime.block_on(whole(visitors, from_environment("USHER_BENCH_JOINS", 1_000)));
-    if within { std::process::ExitCode::SUCCESS } else { std::process::ExitCode::FAILURE }
+    runtime.block_on(whole(visitors, from_environment("USHER_BENCH_JOINS", 1_000) as u32));
 }

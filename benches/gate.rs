@@ -1,20 +1,16 @@
 //! Gate checks with a valid cookie, against a bare handler.
 //!
-//! `cargo bench --bench gate`. Ours is the binary's `serve` as it ships. The bare
+//! `benches/run gate`. Ours is the binary's `serve` as it ships. The bare
 //! one answers the same requests with 204. Both, and the load, are processes of
 //! their own. Seconds of each measurement: `USHER_BENCH_SECONDS`.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
 
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use crate::shared::servers::{self, block_on, my_part, run_with, serve_bare, serving};
+use crate::shared::{Limit, Pairs, ROUNDS, median, seconds};
 use axum::http::{StatusCode, header};
 use serde_json::json;
-use shared::servers::{self, block_on, my_part, run_with, serve_bare, serving};
-use shared::{Limit, Pairs, ROUNDS, from_environment, median};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
@@ -78,7 +74,7 @@ async fn load(address: SocketAddr) {
     println!("{}", f64::from(count) / TURN.as_secs_f64());
 }
 
-fn main() {
+pub(crate) fn run() {
     if let Some((part, address)) = my_part() {
         if part == "load" {
             return block_on(load(address));
@@ -87,7 +83,7 @@ fn main() {
             axum::Router::new().route(CHECK, axum::routing::get(|| async { StatusCode::NO_CONTENT }));
         return tokio::runtime::Runtime::new().unwrap().block_on(serve_bare(address, routes));
     }
-    let mut pairs = Pairs::new("gate checks against a bare handler, 64 connections", "per second");
+    let mut pairs = Pairs::new("Gate checks with a valid cookie / bare handler, 64 connections", "/s");
     for _ in 0..ROUNDS {
         let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
         let opening = json!({
@@ -100,8 +96,8 @@ fn main() {
         let cookies = [(COOKIES, block_on(sessions(ours.1)))];
         let turn = |address| run_with("load", address, &cookies)[0];
         // In turns, because the machine may change its pace from one second to the next.
-        let seconds = 0..from_environment("USHER_BENCH_SECONDS", 10);
-        let turns: Vec<_> = seconds.map(|_| (turn(ours.1), turn(theirs.1))).collect();
+        let turns = 0..seconds();
+        let turns: Vec<_> = turns.map(|_| (turn(ours.1), turn(theirs.1))).collect();
         pairs.add(median(turns.iter().map(|turn| turn.0)), median(turns.iter().map(|turn| turn.1)));
     }
     pairs.tell(Limit::AtLeast(0.8));

@@ -1,19 +1,15 @@
 //! Joins decided and durable on the embedded log, against raw appends.
 //!
-//! `cargo bench --bench joins_embedded`. The raw side appends the very records
+//! `benches/run joins_embedded`. The raw side appends the very records
 //! that the other side's log holds, to the same log and in the same batches,
 //! with nothing else to do. Sizes: `USHER_BENCH_JOINS`, `USHER_BENCH_AT_ONCE`.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
 
 use std::path::Path;
 use std::sync::{Arc, mpsc};
 use std::time::{Duration, Instant};
 
-use shared::stage::{Stage, opening};
-use shared::{Limit, Pairs, ROUNDS, from_environment};
+use crate::shared::stage::{Stage, opening};
+use crate::shared::{Limit, Pairs, ROUNDS, from_environment};
 use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
 use usher_log::record::Record;
@@ -62,10 +58,10 @@ fn raw(file: &Path, batches: Vec<Vec<Record>>) -> Duration {
     begun.elapsed()
 }
 
-fn main() {
+pub(crate) fn run() {
     let joins = from_environment("USHER_BENCH_JOINS", 500_000);
     let at_once = from_environment("USHER_BENCH_AT_ONCE", 16_000) as usize;
-    let mut pairs = Pairs::new("joins on the embedded log against raw appends", "per second");
+    let mut pairs = Pairs::new("Joins on the embedded log, without HTTP / raw appends", "/s");
     for _ in 0..ROUNDS {
         let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
         let file = directory.path().join("log.usher");

@@ -1,24 +1,20 @@
 //! Joins decided and durable on Kafka, against a bare producer.
 //!
-//! `compose/stack run -- cargo bench --bench joins_kafka`. The bare one is
+//! `benches/run joins_kafka`. The bare one is
 //! idempotent with `acks=all` too, sends records of the same size to a topic
 //! of the same broker, and has as many in flight. Sizes: `USHER_BENCH_JOINS`,
 //! `USHER_BENCH_ONE_BY_ONE`.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
+use crate::shared::stage::Stage;
+use crate::shared::{Limit, Pairs, ROUNDS, from_environment, median};
 use rdkafka::ClientConfig;
 use rdkafka::ClientContext;
 use rdkafka::error::{KafkaError, RDKafkaErrorCode};
 use rdkafka::producer::{BaseProducer, BaseRecord, DeliveryResult, Producer, ProducerContext};
-use shared::stage::Stage;
-use shared::{Limit, Pairs, ROUNDS, from_environment, median};
 use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog, ensure_topics};
 use uuid::Uuid;
@@ -41,7 +37,7 @@ async fn topic() -> KafkaConfig {
 
 /// The bytes of a join's record: key, value and headers.
 async fn record_bytes(log: &dyn Log) -> usize {
-    let partition = usher_log::partition::partition_of(&shared::stage::opening(), PARTITIONS);
+    let partition = usher_log::partition::partition_of(&crate::shared::stage::opening(), PARTITIONS);
     let end = log.end(partition).await.unwrap();
     let last = log.read(partition, end - 1).next().await.unwrap().pop().unwrap().record;
     let headers = &last.headers;
@@ -143,8 +139,8 @@ impl Drop for Bare {
 /// Many at once, with `window` of them in flight.
 async fn at_saturation(window: u64) {
     let joins = from_environment("USHER_BENCH_JOINS", 500_000);
-    let what = format!("joins on Kafka against a bare producer, {window} in flight");
-    let mut pairs = Pairs::new(&what, "per second");
+    let what = format!("Joins on Kafka, without HTTP / bare producer, {window} in flight");
+    let mut pairs = Pairs::new(&what, "/s");
     for _ in 0..ROUNDS {
         let log: Arc<dyn Log> = Arc::new(KafkaLog::new(topic().await).unwrap());
         let stage = Stage::new(Arc::clone(&log), PARTITIONS, window as usize).await;
@@ -179,7 +175,7 @@ async fn one_by_one() {
         bare.one();
     }
     let us = |took: Duration| took.as_secs_f64() * 1e6;
-    let mut pairs = Pairs::new("p50 of one join at a time on Kafka against a bare producer", "us");
+    let mut pairs = Pairs::new("p50 of one join at a time on Kafka / bare producer", "µs");
     for _ in 0..ROUNDS {
         let (mut ours, mut theirs) = (Vec::new(), Vec::new());
         for _ in 0..count {
@@ -194,7 +190,7 @@ async fn one_by_one() {
     tokio::task::spawn_blocking(|| stage.stop()).await.unwrap();
 }
 
-fn main() {
+pub(crate) fn run() {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     runtime.block_on(async {
         at_saturation(1_024).await;

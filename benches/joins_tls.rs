@@ -1,22 +1,15 @@
 //! Joins decided and durable on Kafka over TLS, against joins in clear.
 //!
-//! `cargo bench --bench joins_tls` brings up one broker that does both, and has
+//! `benches/run joins_tls` brings up one broker that does both, and has
 //! as many in flight each way. Size: `USHER_BENCH_JOINS`.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-#[path = "../tests/journeys/authority.rs"]
-#[allow(dead_code, reason = "some of it is for journeys")]
-mod authority;
-mod shared;
 
 use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
 
-use authority::Authority;
-use shared::stage::Stage;
-use shared::{Limit, Pairs, ROUNDS, from_environment};
+use crate::authority::Authority;
+use crate::shared::stage::Stage;
+use crate::shared::{Limit, Pairs, ROUNDS, from_environment};
 use usher_log::Log;
 use usher_log::kafka::{Access, KafkaConfig, KafkaLog, Login, Security, Tls, ensure_topics};
 use uuid::Uuid;
@@ -87,7 +80,7 @@ async fn joins(brokers: &str, security: Security, count: u64) -> f64 {
     count as f64 / took.as_secs_f64()
 }
 
-fn main() {
+pub(crate) fn run() {
     let count = from_environment("USHER_BENCH_JOINS", 500_000);
     let authority = Authority::new();
     let stack = Stack::up(&authority);
@@ -97,7 +90,7 @@ fn main() {
         Security::new(Access { tls: Some(Tls { authorities, identity: None }), login }, || {})
     };
     let runtime = tokio::runtime::Runtime::new().unwrap();
-    let mut pairs = Pairs::new("joins on Kafka over TLS against joins in clear", "per second");
+    let mut pairs = Pairs::new("Joins on Kafka with TLS / plaintext", "/s");
     for _ in 0..ROUNDS {
         let over_tls = runtime.block_on(joins(&stack.tls, tls(), count));
         let in_clear = runtime.block_on(joins(&stack.clear, Security::default(), count));

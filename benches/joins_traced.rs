@@ -1,22 +1,18 @@
 //! Joins over HTTP while one of a hundred is followed, against none.
 //!
-//! `cargo bench --bench joins_traced`. Both are the binary's `serve` as it
+//! `benches/run joins_traced`. Both are the binary's `serve` as it
 //! ships; a collector takes what the one tells. All, and the load, are
 //! processes of their own. Seconds of each measurement: `USHER_BENCH_SECONDS`.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use crate::shared::servers::{get as read, load, measure, my_part, serve_bare, serving, usher, usher_told};
+use crate::shared::{Limit, Pairs, ROUNDS};
 use axum::Router;
 use axum::body::Bytes;
 use axum::extract::State;
 use axum::routing::{get, post};
-use shared::servers::{get as read, load, measure, my_part, serve_bare, serving, usher, usher_told};
-use shared::{Limit, Pairs, ROUNDS};
 
 const OPENS_AT: &str = "2099-01-01T10:00:00Z";
 const CLOSES_AT: &str = "2099-01-02T10:00:00Z";
@@ -31,14 +27,14 @@ fn collector() -> Router {
     Router::new().route("/v1/traces", post(take)).route("/taken", get(tell)).with_state(Arc::default())
 }
 
-fn main() {
+pub(crate) fn run() {
     if let Some((part, address)) = my_part() {
         if part == "load" {
             return load(address);
         }
         return tokio::runtime::Runtime::new().unwrap().block_on(serve_bare(address, collector()));
     }
-    let mut pairs = Pairs::new("joins over HTTP with 1 % followed, against none", "per second");
+    let mut pairs = Pairs::new("Joins over HTTP with 1% traced / no tracing", "/s");
     for _ in 0..ROUNDS {
         let [traced, plain] = [(); 2].map(|()| tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap());
         let (_collector, address) = serving("collector", &[]);

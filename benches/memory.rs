@@ -1,18 +1,14 @@
 //! What a writer's memory grows by for each visitor who waits.
 //!
-//! `cargo bench --bench memory`. Resident memory, as the system counts it,
+//! `benches/run memory`. Resident memory, as the system counts it,
 //! before and after a million visitors join an open opening. The partition
 //! keeps a confirmed and a working copy of it; both are counted.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
-
 use std::time::Duration;
 
-use shared::driver::Driver;
-use shared::stage::{join, schedule};
-use shared::{Limit, from_environment, tell};
+use crate::shared::driver::Driver;
+use crate::shared::stage::{join, schedule};
+use crate::shared::{Limit, from_environment, tell};
 use usher_events::policy::Policy;
 
 /// A line of /proc/self/status, in bytes.
@@ -22,7 +18,7 @@ fn status(line: &str) -> u64 {
     found.split_whitespace().nth(1).unwrap().parse::<u64>().unwrap() * 1_024
 }
 
-fn main() {
+pub(crate) fn run() {
     let visitors = from_environment("USHER_BENCH_VISITORS", 1_000_000);
     let mut driver = Driver::new(None);
     let policy = Policy { capacity: 1, ..Policy::default() };
@@ -43,5 +39,5 @@ fn main() {
     assert!(u64::from(queue.present()) >= visitors - 1);
     let grown = |line| (status(line).saturating_sub(before)) as f64 / visitors as f64;
     println!("  at its peak: {:.0} bytes", grown("VmHWM"));
-    tell("memory of the writer per waiting visitor", grown("VmRSS"), " bytes", Limit::AtMost(200.0));
+    tell("Writer memory per waiting visitor", grown("VmRSS"), "bytes", Limit::AtMost(200.0));
 }

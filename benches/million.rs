@@ -2,85 +2,61 @@
 //! one process: how fast, in how much memory, and how long those wait meanwhile
 //! who ask for their position.
 //!
-//! `cargo bench --bench million`. Size: `USHER_BENCH_VISITORS`.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
+//! `benches/run million`. Size: `USHER_BENCH_VISITORS`.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use crate::shared::servers::{block_on, join_all, operate, usher_with, wait_until_status};
+use crate::shared::stage::ticket;
+use crate::shared::{Limit, from_environment, percentile, tell};
 use reqwest::Method;
 use serde_json::json;
-use shared::servers::{Process, block_on, operate, usher_with, visitors, wait_until_status};
-use shared::stage::ticket;
-use shared::{Limit, from_environment, tell};
-use tokio::net::TcpStream;
 use usher_events::time::Timestamp;
 
-const CONNECTIONS: u64 = 512;
 /// Who ask for positions: so many at a time, each with such a pause between.
 const ASKING: u64 = 8;
 const PAUSE: Duration = Duration::from_millis(10);
 /// How long positions are asked for while nothing else happens.
-const QUIET: Duration = Duration::from_secs(5);
+const QUIET: Duration = Duration::from_secs(10);
 /// Nothing here takes longer.
 const PATIENCE: Duration = Duration::from_secs(600);
-const MOST_MB: f64 = 600.0;
 
-fn main() {
+pub(crate) fn run() {
     let count = from_environment("USHER_BENCH_VISITORS", 1_000_000);
     let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let in_s = |seconds| (Timestamp::now() + Duration::from_secs(seconds)).to_string();
     let body = json!({
         "title": "A million", "opens_at": in_s(86_400), "closes_at": in_s(2 * 86_400),
-        "policy": {"capacity": count, "enter_within_s": 3_600}
+        "policy": {"capacity": 200, "enter_within_s": 3_600}
     });
     let (usher, address) = usher_with(directory.path(), &body);
 
     let begun = Instant::now();
     join_all(address, count);
-    println!("joined: {:.0} per second", count as f64 / begun.elapsed().as_secs_f64());
-    println!(
-        "positions, while nothing happens: {}",
-        asked_during(address, count, || std::thread::sleep(QUIET))
-    );
+    tell(&format!("Joins into a lobby of {count}"), count as f64 / begun.elapsed().as_secs_f64(), "/s", None);
+    println!("  peak memory in the lobby: {:.0} MB", usher.peak_mb());
 
     let opens_at = Timestamp::now() + Duration::from_secs(1);
-    operate(address, Method::PATCH, &json!({"opens_at": opens_at.to_string()}));
-    let meanwhile = asked_during(address, count, || {
+    operate(address, Method::PATCH, "", &json!({"opens_at": opens_at.to_string()}));
+    let drawing = asked_during(address, count, || {
         wait_until_status(address, PATIENCE, |status| status["state"] == "open");
-        let (open, drawn_ms) = (Instant::now(), Timestamp::now().ms_since(opens_at));
-        println!("open {drawn_ms} ms after its time");
-        wait_until_status(address, PATIENCE, |status| status["admitted"] == count);
-        println!("admitted: {:.0} per second", count as f64 / open.elapsed().as_secs_f64());
     });
-    println!("positions, during the draw and the admissions: {meanwhile}");
-    tell("memory of the server at its peak", peak_mb(&usher), " MB", Limit::AtMost(MOST_MB));
+    let waiting = asked_during(address, count, || std::thread::sleep(QUIET));
+    tell("p99 of position queries during the draw", drawing, "ms", None);
+    tell("p99 of position queries after it", waiting, "ms", None);
+    tell("Peak memory until all are drawn and waiting", usher.peak_mb(), "MB", Limit::AtMost(400.0));
+
+    // Visitors at the front have sent no heartbeat, so some are away by now.
+    operate(address, Method::PATCH, "/policy", &json!({"capacity": count}));
+    wait_until_status(address, PATIENCE, |status| status["waiting"] == 0);
+    tell("Peak memory after admitting all at once", usher.peak_mb(), "MB", Limit::AtMost(600.0));
 }
 
-fn join_all(address: SocketAddr, count: u64) {
-    let each = count.div_ceil(CONNECTIONS);
-    block_on(async {
-        let mut joining = Vec::new();
-        for first in (0..count).step_by(usize::try_from(each).unwrap()) {
-            let stream = TcpStream::connect(address).await.unwrap();
-            let who = first..(first + each).min(count);
-            joining.push(tokio::spawn(visitors(stream, who, Instant::now() + PATIENCE)));
-        }
-        let mut joined = 0;
-        for joining in joining {
-            joined += joining.await.unwrap().len() as u64;
-        }
-        assert_eq!(joined, count, "all in time");
-    });
-}
-
-/// Asks for positions until `meanwhile` is over; how long answers took.
-fn asked_during(address: SocketAddr, count: u64, meanwhile: impl FnOnce()) -> String {
+/// Asks for positions until `meanwhile` is over; the p99 latency in milliseconds.
+fn asked_during(address: SocketAddr, count: u64, meanwhile: impl FnOnce()) -> f64 {
     let over = Arc::new(AtomicBool::new(false));
     let asking = std::thread::spawn({
         let over = Arc::clone(&over);
@@ -88,10 +64,7 @@ fn asked_during(address: SocketAddr, count: u64, meanwhile: impl FnOnce()) -> St
     });
     meanwhile();
     over.store(true, Ordering::Relaxed);
-    let mut took_ms = asking.join().unwrap();
-    took_ms.sort_by(f64::total_cmp);
-    let at = |part: f64| took_ms[(took_ms.len() as f64 * part) as usize];
-    format!("p50 {:.1} ms, p99 {:.1} ms of {}", at(0.5), at(0.99), took_ms.len())
+    percentile(asking.join().unwrap(), 0.99)
 }
 
 async fn ask(address: SocketAddr, count: u64, over: Arc<AtomicBool>) -> Vec<f64> {
@@ -121,11 +94,4 @@ async fn ask(address: SocketAddr, count: u64, over: Arc<AtomicBool>) -> Vec<f64>
         all.append(&mut asking.await.unwrap());
     }
     all
-}
-
-/// The most resident memory that a process ever had.
-fn peak_mb(process: &Process) -> f64 {
-    let status = std::fs::read_to_string(format!("/proc/{}/status", process.0.id())).unwrap();
-    let line = status.lines().find(|line| line.starts_with("VmHWM")).unwrap();
-    line.split_whitespace().nth(1).unwrap().parse::<f64>().unwrap() / 1_024.0
 }

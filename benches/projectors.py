@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Compares one projector with two at 20 joins a second, with default settings.
 
-    compose/stack run -- benches/projectors.py target/release/usher
+    benches/run projectors
 
 Rounds with one and with two instances alternate. CPU time, threads and sockets are
-read from /proc. Exits with 1 if a limit is exceeded.
+read from /proc.
 """
 
 import argparse
@@ -30,8 +30,8 @@ JOINS_PER_SECOND = 20
 WARM_UP_S = 5
 READY_WITHIN_S = 120
 MAX_CPU_RATIO = 1.3
-THREAD_LIMIT = 50
-CONNECTION_LIMIT = 10
+MAX_THREADS = 49
+MAX_CONNECTIONS = 9
 OPERATOR_KEY = secrets.token_hex(20)
 
 
@@ -88,12 +88,17 @@ class Round:
     new_connections: int
 
 
+def settings() -> dict[str, str]:
+    """The environment without the benchmarks' variables, which usher would reject."""
+    return {name: value for name, value in os.environ.items() if not name.startswith("USHER_BENCH")}
+
+
 @contextmanager
 def running(binary: str, name: str) -> Iterator[Role]:
     with socket.create_server(("127.0.0.1", 0)) as probe:
         address = f"127.0.0.1:{probe.getsockname()[1]}"
     with tempfile.TemporaryDirectory() as data:
-        env = os.environ | {"USHER_HTTP__LISTEN": address, "USHER_DATA__DIR": data}
+        env = settings() | {"USHER_HTTP__LISTEN": address, "USHER_DATA__DIR": data}
         with subprocess.Popen([binary, name], env=env) as process:
             try:
                 role = Role(process.pid, f"http://{address}")
@@ -144,32 +149,35 @@ def measure(command: Role, projectors: list[Role], seconds: int) -> Round:
     )
 
 
-def report(one: list[Round], two: list[Round]) -> bool:
-    """Prints the medians; returns whether they are within the limits."""
-    within = True
-    for label, rounds in (("one projector", one), ("two projectors", two)):
-        threads = median(each.threads for each in rounds)
-        connections = median(each.connections for each in rounds)
-        within &= threads < THREAD_LIMIT and connections < CONNECTION_LIMIT
-        print(
-            f"{label}: {median(each.cpu_percent for each in rounds):.1f}% of a core, "
-            f"{threads} threads (under {THREAD_LIMIT}), "
-            f"{connections} connections per broker (under {CONNECTION_LIMIT}), "
-            f"{median(each.new_connections for each in rounds)} new"
-        )
-    ratios = [b.cpu_percent / a.cpu_percent for a, b in zip(one, two, strict=True)]
-    print(
-        f"CPU of two against one: {median(ratios):.2f} (at most {MAX_CPU_RATIO}), "
-        f"from {min(ratios):.2f} to {max(ratios):.2f}"
-    )
-    return within and median(ratios) <= MAX_CPU_RATIO
+def report(one: list[Round], two: list[Round]) -> None:
+    """Writes the medians as benches/run reads them."""
+    both = one + two
+    figures = [
+        {
+            "what": f"CPU of two projectors / one, at {JOINS_PER_SECOND} joins a second",
+            "usher": median(each.cpu_percent for each in two),
+            "baseline": median(each.cpu_percent for each in one),
+            "unit": "% of a core",
+            "at_most": MAX_CPU_RATIO,
+        },
+        *(
+            {"what": what, "usher": median(values), "unit": "", "at_most": limit}
+            for what, values, limit in (
+                ("Threads per projector", [each.threads for each in both], MAX_THREADS),
+                ("Connections per projector and broker", [each.connections for each in both], MAX_CONNECTIONS),
+                ("Connections opened during a round", [each.new_connections for each in both], 0),
+            )
+        ),
+    ]
+    with Path(os.environ.get("USHER_BENCH_RESULTS", "/dev/stdout")).open("a") as results:
+        results.writelines(f"{json.dumps(figure)}\n" for figure in figures)
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("binary", help="the usher binary to measure")
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--seconds", type=int, default=15, help="length of a round")
+    parser.add_argument("--seconds", type=int, default=8, help="length of a round")
     options = parser.parse_args()
     if "USHER_STACK" not in os.environ:
         parser.error("run this through `compose/stack run --`")
@@ -177,7 +185,7 @@ def main() -> int:
     for ring in ("USHER_DRAW__KEYS", "USHER_PASS__KEYS"):
         os.environ[ring] = f'[{{id = "a", secret = "{random_secret()}"}}]'
     binary = options.binary
-    subprocess.run([binary, "migrate"], check=True)
+    subprocess.run([binary, "migrate"], env=settings(), check=True)
     one, two = [], []
     with running(binary, "command") as command, running(binary, "projector") as first:
         schedule(command)
@@ -185,7 +193,8 @@ def main() -> int:
             one.append(measure(command, [first], options.seconds))
             with running(binary, "projector") as second:
                 two.append(measure(command, [first, second], options.seconds))
-    return 0 if report(one, two) else 1
+    report(one, two)
+    return 0
 
 
 if __name__ == "__main__":

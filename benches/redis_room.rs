@@ -1,15 +1,11 @@
 //! Joins of an open opening, durable, against a plain waiting room on Redis.
 //!
-//! `cargo bench --bench redis_room`, with `redis-server` on the path. The plain
+//! `benches/run redis_room`, with `redis-server` on the path. The plain
 //! room is what many write first: a script that does INCR and ZADD, on a Redis
 //! that syncs each write (`appendfsync always`), behind a bare axum handler
 //! that answers the same JSON. Ours is the binary's `serve` as it ships, on
 //! the embedded log. All, and the load, are processes of their own, on one
 //! file system. Seconds of each measurement: `USHER_BENCH_SECONDS`.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
 
 use std::net::SocketAddr;
 use std::path::Path as FilePath;
@@ -17,14 +13,14 @@ use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use crate::shared::servers::{
+    Joins, Process, free_address, load, measure, my_part, serve_bare, serving, usher, wait_until_open,
+};
+use crate::shared::{Limit, Pairs, ROUNDS};
 use axum::extract::{Json, Path, State};
 use axum::http::StatusCode;
 use redis::aio::MultiplexedConnection;
 use serde::{Deserialize, Serialize};
-use shared::servers::{
-    Joins, Process, free_address, load, measure, my_part, serve_bare, serving, usher, wait_until_open,
-};
-use shared::{Limit, Pairs, ROUNDS};
 use usher_events::time::Timestamp;
 
 /// Where the plain room's Redis is.
@@ -92,7 +88,7 @@ fn redis_server(directory: &FilePath) -> (Process, String) {
     (process, format!("redis://{address}/"))
 }
 
-fn main() {
+pub(crate) fn run() {
     if let Some((part, address)) = my_part() {
         if part == "load" {
             return load(address);
@@ -100,16 +96,16 @@ fn main() {
         return tokio::runtime::Runtime::new().unwrap().block_on(serve_plain(address));
     }
     for connections in [64, 512] {
-        let what = format!("joins against a plain room on Redis, {connections} connections");
-        let mut rates = Pairs::new(&what, "per second");
-        let mut tails = Pairs::new(&format!("p99 of {what}"), "us");
+        let what = format!("over HTTP / plain Redis waiting room, {connections} connections");
+        let mut rates = Pairs::new(&format!("Durable joins {what}"), "/s");
+        let mut tails = Pairs::new(&format!("p99 of joins {what}"), "µs");
         for _ in 0..ROUNDS {
             let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
             let (ours, theirs) = both(directory.path(), connections);
             rates.add(ours.per_second, theirs.per_second);
             tails.add(ours.p99_us, theirs.p99_us);
         }
-        rates.tell(Limit::AtLeast(1.0));
+        rates.tell(Limit::AtLeast(1.5));
         tails.tell(Limit::AtMost(1.0));
     }
 }

@@ -1,19 +1,15 @@
 //! Replaying a log into the aggregate: reading, judging, decoding, folding.
 //!
-//! `cargo bench --bench replay`. The log is an embedded one on disk, and is
+//! `benches/run replay`. The log is an embedded one on disk, and is
 //! read as a follower reads it. How many visitors: `USHER_BENCH_VISITORS`.
-
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
-mod shared;
 
 use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use shared::driver::Driver;
-use shared::stage::{join, request, schedule, ticket};
-use shared::{Limit, ROUNDS, from_environment, median, tell};
+use crate::shared::driver::Driver;
+use crate::shared::stage::{join, request, schedule, ticket};
+use crate::shared::{Limit, ROUNDS, from_environment, median, tell};
 use usher_command::writer::{Decoded, PartitionState};
 use usher_events::event::TicketState;
 use usher_events::ids::{Actor, BookingId, HoldId, PaymentReference, PlanName, SeatId, ShowingId};
@@ -179,16 +175,16 @@ fn replay(file: &Path, end: u64) -> f64 {
     end as f64 / took.as_secs_f64()
 }
 
-fn main() {
+pub(crate) fn run() {
     let visitors = from_environment("USHER_BENCH_VISITORS", 250_000);
     let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let file = |name| directory.path().join(name);
     let (of_joins, of_few, of_all) = (file("joins.usher"), file("few.usher"), file("all.usher"));
     let few = |driver: &mut Driver| whole(driver, visitors * 4, FEW.min(visitors));
     let logs = [
-        ("replay of joins", write(&of_joins, |driver| joins(driver, visitors * 4)), of_joins),
-        ("replay of an opening with few seats", write(&of_few, few), of_few),
-        ("replay where everybody books", write(&of_all, |driver| whole(driver, visitors, visitors)), of_all),
+        ("Replay of joins", write(&of_joins, |driver| joins(driver, visitors * 4)), of_joins),
+        ("Replay of an opening with few seats", write(&of_few, few), of_few),
+        ("Replay where everybody books", write(&of_all, |driver| whole(driver, visitors, visitors)), of_all),
     ];
     let mut rates = [const { Vec::new() }; 3];
     for _ in 0..ROUNDS {
@@ -199,6 +195,6 @@ fn main() {
         }
     }
     for ((what, ..), rates) in logs.iter().zip(rates) {
-        tell(what, median(rates) / 1e6, " million events per second", Limit::AtLeast(1.0));
+        tell(what, median(rates), "events/s", Limit::AtLeast(1e6));
     }
 }

@@ -16,8 +16,8 @@ use serde_json::{Value, json};
 use tokio::sync::{Mutex, mpsc};
 use usher_events::ids::Ticket;
 
-use crate::connection::Connection;
-use crate::server::Server;
+use super::connection::Connection;
+use super::server::Server;
 
 /// How often the calendar is looked at: as long as an instance collects.
 const TURN: Duration = Duration::from_millis(50);
@@ -154,30 +154,6 @@ impl Crowd {
             }
             self.calendar[at].push(visitor);
         }
-    }
-
-    /// As many as go, for so long; how many were answered.
-    pub(crate) async fn hammer(&self, server: &Server, lasts: Duration) -> u64 {
-        let (begun, answered) = (Instant::now(), Arc::new(AtomicU64::new(0)));
-        let lanes = (0..LANES).map(|lane| {
-            let (secrets, address) = (Arc::clone(&self.secrets), server.address.clone());
-            let answered = Arc::clone(&answered);
-            tokio::spawn(async move {
-                let mut connection = Connection::to(&address).await;
-                let mut visitor = lane;
-                while begun.elapsed() < lasts {
-                    visitor = (visitor + LANES) % secrets.len();
-                    let request = heartbeat(&secrets, u32::try_from(visitor).unwrap());
-                    let answer = connection.exchange(&request, 1).await.remove(0);
-                    assert_eq!(answer.status, 200);
-                    answered.fetch_add(1, Ordering::Relaxed);
-                }
-            })
-        });
-        for lane in lanes.collect::<Vec<_>>() {
-            lane.await.unwrap();
-        }
-        answered.load(Ordering::Relaxed)
     }
 }
 

@@ -7,9 +7,9 @@ use std::time::Instant;
 use tokio::sync::Barrier;
 use uuid::Uuid;
 
-use super::exchange::{Connection, Visitor, seat};
-use super::shared::servers::{run, usher_with};
-use super::shared::{Limit, ROUNDS, median, tell};
+use crate::shared::exchange::{Connection, Visitor, seat};
+use crate::shared::servers::{run, usher_with};
+use crate::shared::{Limit, Pairs, ROUNDS};
 
 const VISITORS: usize = 500;
 /// How often they fight, each time for another seat of a hall of 1,000.
@@ -59,19 +59,13 @@ pub(crate) async fn load(address: SocketAddr) {
 }
 
 pub(crate) fn measure() {
-    let (mut won, mut lost) = (Vec::new(), Vec::new());
+    let what = format!("p99 of refused holds / successful ones, {VISITORS} visitors for one seat");
+    let mut pairs = Pairs::new(&what, "µs");
     for _ in 0..ROUNDS {
         let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
         let usher = usher_with(directory.path(), &super::opening(1_000, VISITORS));
         let figures = run("contest", usher.1);
-        println!(
-            "  {VISITORS} for one seat: p99 of winners {:.0} us, of losers {:.0} us",
-            figures[0], figures[1]
-        );
-        won.push(figures[0]);
-        lost.push(figures[1]);
+        pairs.add(figures[1], figures[0]);
     }
-    let what =
-        format!("{VISITORS} visitors for one seat, one wins each: the losers' p99 against the winners'");
-    tell(&what, median(lost) / median(won), "", Limit::AtMost(2.0));
+    pairs.tell(Limit::AtMost(2.0));
 }

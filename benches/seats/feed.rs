@@ -11,9 +11,9 @@ use tokio::net::TcpStream;
 use tokio::sync::mpsc;
 use uuid::Uuid;
 
-use super::exchange::{Connection, Visitor, seat};
-use super::shared::servers::{run, usher_with};
-use super::shared::{Limit, ROUNDS, from_environment, median, tell};
+use crate::shared::exchange::{Connection, Visitor, seat};
+use crate::shared::servers::{run, usher_with};
+use crate::shared::{Limit, ROUNDS, from_environment, median, tell};
 
 const SEATS: usize = 1_000;
 /// How many holds there are, and how far apart.
@@ -102,5 +102,5 @@ pub(crate) fn measure() {
         println!("  {count} listeners: seen after {:.0} ms (p50), {:.0} ms (p99)", figures[0], figures[1]);
         p99.push(figures[1]);
     }
-    tell(&format!("{count} listeners see a hold, p99"), median(p99), " ms", Limit::AtMost(250.0));
+    tell(&format!("p99 until {count} subscribers see a hold"), median(p99), "ms", Limit::AtMost(250.0));
 }

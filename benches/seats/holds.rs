@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::exchange::{Connection, Visitor, seat};
-use super::shared::servers::{self, CONNECTIONS, run_with, serving, usher_with};
-use super::shared::{Limit, Pairs, ROUNDS, from_environment};
+use crate::shared::exchange::{Connection, Visitor, seat};
+use crate::shared::servers::{self, CONNECTIONS, run_with, serving, usher_with};
+use crate::shared::{Limit, Pairs, ROUNDS, from_environment, seconds};
 
 /// Each showing is in the same hall of so many seats.
 const HALL: usize = 1_000;
@@ -70,7 +70,7 @@ fn opening() -> Value {
 /// Prints how many holds there were in a second. Who are `inside` must have
 /// entered before.
 pub(crate) async fn load(address: SocketAddr, inside: bool) {
-    let took = Duration::from_secs(from_environment("USHER_BENCH_SECONDS", 5));
+    let took = Duration::from_secs(seconds());
     let count = usize::try_from(from_environment(CONNECTIONS, 64)).unwrap();
     let each = HALL * SHOWINGS / count;
     let mut connections = Vec::new();
@@ -118,8 +118,8 @@ pub(crate) async fn load(address: SocketAddr, inside: bool) {
 
 pub(crate) fn measure() {
     for connections in [64, 512] {
-        let what = format!("holds over HTTP against a bare handler, {connections} connections");
-        let mut pairs = Pairs::new(&what, "per second");
+        let what = format!("Durable holds over HTTP / bare handler, {connections} connections");
+        let mut pairs = Pairs::new(&what, "/s");
         for _ in 0..ROUNDS {
             let directory = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
             let ours = usher_with(directory.path(), &opening());
@@ -128,6 +128,6 @@ pub(crate) fn measure() {
             let ours = run_with("hold", ours.1, &environment)[0];
             pairs.add(ours, run_with("hold-bare", theirs.1, &environment)[0]);
         }
-        pairs.tell(Limit::AtLeast(0.4));
+        pairs.tell(Limit::AtLeast(0.6));
     }
 }

@@ -3,17 +3,15 @@
 //! Each figure is a ratio of two things that were measured in one run on one
 //! machine, in turns; absolute numbers are only there to be read.
 
-#![allow(dead_code, reason = "each benchmark takes its part")]
+use std::io::Write;
 
-use mimalloc::MiMalloc;
+use serde::Serialize;
 
 pub(crate) mod driver;
+pub(crate) mod exchange;
+pub(crate) mod roles;
 pub(crate) mod servers;
 pub(crate) mod stage;
-
-/// As in the binary.
-#[global_allocator]
-static ALLOCATOR: MiMalloc = MiMalloc;
 
 /// How often each side is measured.
 pub(crate) const ROUNDS: usize = 3;
@@ -25,26 +23,53 @@ pub(crate) fn median(values: impl IntoIterator<Item = f64>) -> f64 {
     values[values.len() / 2]
 }
 
+/// The value that `share` of all values do not exceed.
+pub(crate) fn percentile(mut values: Vec<f64>, share: f64) -> f64 {
+    values.sort_by(f64::total_cmp);
+    values[((values.len() as f64 * share).ceil() as usize).max(1) - 1]
+}
+
+/// How many seconds each side is measured in a round.
+pub(crate) fn seconds() -> u64 {
+    from_environment("USHER_BENCH_SECONDS", 4)
+}
+
 /// What a figure must be.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Serialize)]
+#[serde(rename_all = "snake_case")]
 pub(crate) enum Limit {
     AtLeast(f64),
     AtMost(f64),
 }
 
-impl Limit {
-    fn verdict(self, figure: f64) -> String {
-        let (met, words, limit) = match self {
-            Self::AtLeast(limit) => (figure >= limit, "at least", limit),
-            Self::AtMost(limit) => (figure <= limit, "at most", limit),
-        };
-        format!("{words} {limit}: {}", if met { "met" } else { "MISSED" })
+/// One line of the results, as `benches/run` reads it.
+#[derive(Serialize)]
+struct Figure<'a> {
+    what: &'a str,
+    usher: f64,
+    baseline: Option<f64>,
+    unit: &'a str,
+    /// Applies to the ratio if there is a baseline.
+    #[serde(flatten)]
+    limit: Option<Limit>,
+}
+
+impl Figure<'_> {
+    fn record(&self) {
+        let line = serde_json::to_string(self).unwrap();
+        match std::env::var_os("USHER_BENCH_RESULTS") {
+            Some(path) => {
+                let mut file = std::fs::File::options().create(true).append(true).open(path).unwrap();
+                writeln!(file, "{line}").unwrap();
+            }
+            None => println!("{line}"),
+        }
     }
 }
 
-/// Prints a figure with its limit.
-pub(crate) fn tell(what: &str, figure: f64, unit: &str, limit: Limit) {
-    println!("{what}: {figure:.2}{unit}, {}", limit.verdict(figure));
+/// Records a figure that has no baseline.
+pub(crate) fn tell(what: &str, usher: f64, unit: &str, limit: impl Into<Option<Limit>>) {
+    Figure { what, usher, baseline: None, unit, limit: limit.into() }.record();
 }
 
 /// Pairs of measurements, ours and the other's, each taken in turns.
@@ -64,13 +89,11 @@ impl Pairs {
         self.pairs.push((ours, theirs));
     }
 
-    /// Prints the ratio of the medians with its limit.
-    pub(crate) fn tell(&self, limit: Limit) {
-        let ours = median(self.pairs.iter().map(|(ours, _)| *ours));
-        let theirs = median(self.pairs.iter().map(|(_, theirs)| *theirs));
-        let ratio = ours / theirs;
-        let (what, unit) = (&self.what, self.unit);
-        println!("{what}: {ours:.0} against {theirs:.0} {unit} = {ratio:.2}, {}", limit.verdict(ratio));
+    /// Records the medians of both sides.
+    pub(crate) fn tell(&self, limit: impl Into<Option<Limit>>) {
+        let usher = median(self.pairs.iter().map(|(ours, _)| *ours));
+        let baseline = Some(median(self.pairs.iter().map(|(_, theirs)| *theirs)));
+        Figure { what: &self.what, usher, baseline, unit: self.unit, limit: limit.into() }.record();
     }
 }
 

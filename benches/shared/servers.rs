@@ -11,7 +11,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
 use super::stage::ticket;
-use super::{from_environment, median};
+use super::{from_environment, median, seconds};
 
 /// Which part of the benchmark a process is, and where its server is.
 const PART: &str = "USHER_BENCH_PART";
@@ -19,13 +19,21 @@ const ADDRESS: &str = "USHER_BENCH_ADDRESS";
 pub(crate) const CONNECTIONS: &str = "USHER_BENCH_CONNECTIONS";
 /// If set, each visitor names an address of their own.
 const ADDRESSES: &str = "USHER_BENCH_ADDRESSES";
-const SECONDS: &str = "USHER_BENCH_SECONDS";
 /// How long a server has to come, and an opening to open.
-const PATIENCE: Duration = Duration::from_secs(30);
-const OPERATOR_KEY: &str = "operator-key-operator-key-operator-key";
+const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const OPERATOR_KEY: &str = "operator-key-operator-key-operator-key";
 
 /// A process that ends with its owner.
 pub(crate) struct Process(pub(crate) Child);
+
+impl Process {
+    /// The most resident memory that it ever had.
+    pub(crate) fn peak_mb(&self) -> f64 {
+        let status = std::fs::read_to_string(format!("/proc/{}/status", self.0.id())).unwrap();
+        let line = status.lines().find(|line| line.starts_with("VmHWM")).unwrap();
+        line.split_whitespace().nth(1).unwrap().parse::<f64>().unwrap() / 1_024.0
+    }
+}
 
 impl Drop for Process {
     fn drop(&mut self) {
@@ -42,7 +50,7 @@ pub(crate) fn my_part() -> Option<(String, SocketAddr)> {
 
 fn part(name: &str, address: SocketAddr) -> Command {
     let mut command = Command::new(std::env::current_exe().unwrap());
-    command.env(PART, name).env(ADDRESS, address.to_string());
+    command.args(std::env::args().skip(1)).env(PART, name).env(ADDRESS, address.to_string());
     command
 }
 
@@ -97,28 +105,49 @@ pub(crate) fn started(
     body: &serde_json::Value,
     settings: &[(&str, &str)],
 ) -> (Process, SocketAddr) {
+    started_from(&binary(), directory, body, settings)
+}
+
+/// The binary to measure: the one built with the benchmarks, unless `USHER_BENCH_BINARY` names another.
+pub(crate) fn binary() -> String {
+    std::env::var("USHER_BENCH_BINARY").unwrap_or_else(|_| env!("CARGO_BIN_EXE_usher").to_owned())
+}
+
+/// The same with another binary.
+pub(crate) fn started_from(
+    binary: &str,
+    directory: &Path,
+    body: &serde_json::Value,
+    settings: &[(&str, &str)],
+) -> (Process, SocketAddr) {
     let address = free_address();
-    let mut command = Command::new(env!("CARGO_BIN_EXE_usher"));
-    // What is said to the benchmark is no setting.
+    let mut command = usher_command(binary);
+    command.arg("serve").env("USHER_DATA__DIR", directory).env("USHER_HTTP__LISTEN", address.to_string());
+    command.envs(settings.iter().copied()).stdout(Stdio::null()).stderr(Stdio::null());
+    let process = Process(command.spawn().unwrap());
+    wait_until_ready(address);
+    assert_eq!(operate(address, reqwest::Method::PUT, "", body), 201);
+    (process, address)
+}
+
+/// A call of usher without this process's variables, which it would take for settings.
+pub(crate) fn usher_command(binary: &str) -> Command {
+    let mut command = Command::new(binary);
     for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("USHER_")) {
         command.env_remove(name);
     }
-    command.arg("serve").env("USHER_DATA__DIR", directory).env("USHER_HTTP__LISTEN", address.to_string());
-    command.envs(settings.iter().copied());
-    command.env("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY).stdout(Stdio::null()).stderr(Stdio::null());
-    let process = Process(command.spawn().unwrap());
-    wait_until_ready(address);
-    assert_eq!(operate(address, reqwest::Method::PUT, body), 201);
-    (process, address)
+    command.env("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY);
+    command
 }
 
 /// Schedules the opening of `usher`, or changes it; the status of the answer.
 pub(crate) fn operate(
     address: SocketAddr,
     method: reqwest::Method,
+    path: &str,
     body: &serde_json::Value,
 ) -> reqwest::StatusCode {
-    let opening = format!("http://{address}/v1/openings/premiere-2026");
+    let opening = format!("http://{address}/v1/openings/premiere-2026{path}");
     let request = reqwest::Client::new().request(method, opening).bearer_auth(OPERATOR_KEY);
     let request = request.header("idempotency-key", uuid::Uuid::new_v4().to_string()).json(body);
     block_on(async {
@@ -129,7 +158,7 @@ pub(crate) fn operate(
     })
 }
 
-fn wait_until_ready(address: SocketAddr) {
+pub(crate) fn wait_until_ready(address: SocketAddr) {
     let ready = format!("http://{address}/health/ready");
     wait_until(|| async { reqwest::get(&ready).await.is_ok_and(|answer| answer.status().is_success()) });
 }
@@ -150,6 +179,12 @@ pub(crate) fn wait_until_status(
         let Ok(answer) = reqwest::get(url).await else { return false };
         answer.json().await.is_ok_and(|status| is_so(&status))
     });
+}
+
+/// How many tickets a status document counts.
+pub(crate) fn tickets(status: &serde_json::Value) -> u64 {
+    let states = ["lobby", "waiting", "away", "admitted", "inside", "done", "left", "spent"];
+    states.iter().map(|state| status[state].as_u64().unwrap()).sum()
 }
 
 fn wait_until<F: Future<Output = bool>>(is_so: impl Fn() -> F) {
@@ -214,7 +249,7 @@ pub(crate) fn measure_from_addresses(
 }
 
 fn measure_with(ours: SocketAddr, theirs: SocketAddr, load: &[(&str, String)]) -> (Joins, Joins) {
-    let turns = 0..from_environment(SECONDS, 10);
+    let turns = 0..seconds();
     let turns: Vec<_> = turns.map(|_| (turn(ours, load), turn(theirs, load))).collect();
     let of = |side: fn(&(Joins, Joins)) -> &Joins| Joins {
         per_second: median(turns.iter().map(|turn| side(turn).per_second)),
@@ -257,7 +292,7 @@ pub(crate) fn load(address: SocketAddr) {
 
 /// Has `who` join one after the other, as long as there is time; how long each
 /// join took, in microseconds.
-pub(crate) async fn visitors(mut stream: TcpStream, who: Range<u64>, until: Instant) -> Vec<u32> {
+async fn visitors(mut stream: TcpStream, who: Range<u64>, until: Instant) -> Vec<u32> {
     stream.set_nodelay(true).unwrap();
     let (mut request, mut answer) = (Vec::new(), [0; 4_096]);
     let (mut took_us, has_addresses) = (Vec::new(), std::env::var_os(ADDRESSES).is_some());
@@ -284,4 +319,22 @@ pub(crate) async fn visitors(mut stream: TcpStream, who: Range<u64>, until: Inst
         took_us.push(u32::try_from(begun.elapsed().as_micros()).unwrap());
     }
     took_us
+}
+
+/// Has the first `count` visitors join, over 512 connections.
+pub(crate) fn join_all(address: SocketAddr, count: u64) {
+    let each = count.div_ceil(512);
+    block_on(async {
+        let mut joining = Vec::new();
+        for first in (0..count).step_by(usize::try_from(each).unwrap()) {
+            let stream = TcpStream::connect(address).await.unwrap();
+            let who = first..(first + each).min(count);
+            joining.push(tokio::spawn(visitors(stream, who, Instant::now() + 10 * PATIENCE)));
+        }
+        let mut joined = 0;
+        for joining in joining {
+            joined += joining.await.unwrap().len() as u64;
+        }
+        assert_eq!(joined, count, "all in time");
+    });
 }

@@ -1,30 +1,24 @@
-//! What holds, seat maps and their changes cost over HTTP, on `usher serve` as
+//! What holds and their live updates cost over HTTP, on `usher serve` as
 //! it ships.
 //!
-//! `cargo bench --bench seats`: holds of seats that nobody else wants, durable,
+//! `benches/run seats`: holds of seats that nobody else wants, durable,
 //! against a bare axum handler with the same JSON; 500 visitors for one seat;
-//! the map of 1,000 seats against a bare GET of the same bytes; and how soon
-//! 5,000 listeners see a hold. Servers and load are processes of their own.
+//! and how soon 5,000 listeners see a hold. Servers and load are processes of their own.
 //! Seconds of each measurement: `USHER_BENCH_SECONDS`; listeners:
 //! `USHER_BENCH_LISTENERS`; one of them alone: `USHER_BENCH_ONLY=holds`.
 
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
-
 mod contest;
-mod exchange;
 mod feed;
 mod holds;
-mod polls;
-#[path = "../shared/mod.rs"]
-mod shared;
 
 use std::net::SocketAddr;
 
+use crate::shared::exchange;
+use crate::shared::servers::my_part;
 use serde_json::{Value, json};
-use shared::servers::my_part;
 
 /// An opening that is open, with so many seats of one showing.
-fn opening(seats: usize, capacity: usize) -> Value {
+pub(crate) fn opening(seats: usize, capacity: usize) -> Value {
     let seat = |i: usize| json!({"seat_guid": exchange::seat(i), "category": "All"});
     let numbers: Vec<usize> = (0..seats).collect();
     let rows: Vec<Value> = numbers
@@ -52,28 +46,22 @@ fn play(part: &str, address: SocketAddr) {
     builder.enable_all().build().unwrap().block_on(async {
         match part {
             "bare-holds" => holds::serve_bare(address).await,
-            "bare-map" => polls::serve_bare(address).await,
             "hold" => holds::load(address, true).await,
             "hold-bare" => holds::load(address, false).await,
             "contest" => contest::load(address).await,
-            "poll" => polls::load(address).await,
             "listen" => feed::load(address).await,
             part => panic!("no part is called {part}"),
         }
     });
 }
 
-fn main() {
+pub(crate) fn run() {
     if let Some((part, address)) = my_part() {
         return play(&part, address);
     }
     let only = std::env::var("USHER_BENCH_ONLY").ok();
-    let all: [(&str, fn()); 4] = [
-        ("holds", holds::measure),
-        ("contest", contest::measure),
-        ("polls", polls::measure),
-        ("feed", feed::measure),
-    ];
+    let all: [(&str, fn()); 3] =
+        [("holds", holds::measure), ("contest", contest::measure), ("feed", feed::measure)];
     for (name, measure) in all {
         if only.as_deref().is_none_or(|only| only == name) {
             measure();
