@@ -1,17 +1,18 @@
 //! An upgrade, and going back, one instance after the other while people buy.
-//! The older binary is built by `.ci/released`, which `.ci/trials` calls.
+//! The older binaries are built by `.ci/released`, which `.ci/trials` calls.
 
 use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::json;
+use usher_log::kafka::{KafkaConfig, KafkaLog};
 use uuid::Uuid;
 
 use crate::crowd::{Doors, Load, Visitor};
 use crate::machine;
 use crate::outages::complains;
 use crate::process::{OPERATOR_KEY, Process, binary};
-use crate::roles::Roles;
+use crate::roles::{PARTITIONS, Roles};
 use crate::servers::Deployment;
 
 /// Within this something is acknowledged again and again.
@@ -105,4 +106,61 @@ async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
     assert_eq!(pay(&doors).await.0, 201);
+}
+
+/// The steps of "Upgrades" in docs/operations.md, starting with every role on the release.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial with the binary of 128acf0"]
+async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people_buy() {
+    let old = std::env::var("USHER_PREVIOUS").expect("USHER_PREVIOUS is what `.ci/released 128acf0` built");
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
+    let succeeds = async |program: &str, arguments: &[&str]| {
+        let mut process = Process::start_other(program, arguments, &place.environment);
+        assert_eq!(process.ended().await, Some(0), "{}", process.log());
+    };
+    succeeds(&old, &["migrate"]).await;
+    let start = |role: &str| Process::start_other(&old, &[role], &place.environment);
+    let topic = place.topic.clone();
+    let log = KafkaConfig { topic, partitions: PARTITIONS, ..KafkaConfig::new(&place.brokers) };
+    let mut roles = Roles {
+        commands: vec![start("command"), start("command")],
+        projector: start("projector"),
+        query: start("query"),
+        log: KafkaLog::new(log).unwrap(),
+    };
+    let mut second_projector = start("projector");
+    for process in roles.commands.iter().chain([&roles.projector, &second_projector, &roles.query]) {
+        process.ready().await;
+    }
+    let doors = roles.doors("journey");
+    doors.schedule(3_000, 200).await;
+    let load = Load::start(&doors, 8, 2_999);
+    let sale_goes_on = async || {
+        load.go_on(100, GOES_ON_WITHIN).await;
+        doors.caught_up(&Visitor::new().join(&doors).await.as_of()).await;
+    };
+    let replace = async |process: &mut Process, program: &str| {
+        process.replace_by(program).await;
+        process.ready().await;
+        sale_goes_on().await;
+    };
+    sale_goes_on().await;
+
+    succeeds(binary(), &["migrate"]).await;
+    sale_goes_on().await;
+    replace(&mut roles.projector, binary()).await;
+    replace(&mut second_projector, binary()).await;
+    // No key was ever changed, so `command` can be rolled back even after the last old instance has stopped.
+    for program in [binary(), &old, binary()] {
+        for command in &mut roles.commands {
+            replace(command, program).await;
+        }
+    }
+    replace(&mut roles.query, binary()).await;
+
+    let acknowledged = load.stop().await;
+    roles.check(&doors, &acknowledged).await;
+    succeeds(binary(), &["audit", "check", "--log", "kafka"]).await;
+    println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.seen());
 }
