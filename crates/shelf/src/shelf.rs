@@ -1,27 +1,29 @@
 //! Values in a file, each found by its place.
 
 use std::fs::File;
-use std::io;
+use std::io::{self, BufWriter, Write};
 use std::os::unix::fs::FileExt;
 use std::path::Path;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use rustix::fs::{FallocateFlags, fallocate};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::{Fault, decode, encode};
+use super::{Fault, decode};
 
 /// Every value begins at a multiple of this, so that its room is given back
 /// whole.
 const BLOCK: u64 = 4_096;
+/// Values are written in parts of this size: encoding a million tickets at once would double their memory.
+const BUFFER: usize = 64 * 1_024;
 
 /// A file of values. Cheap to clone.
 #[derive(Debug, Clone)]
 pub struct Shelf {
     file: Arc<File>,
-    end: Arc<AtomicU64>,
+    /// Locked while a value is written, because its length is known only afterwards.
+    end: Arc<Mutex<u64>>,
     /// Whether it has no name, so that nobody needs a value that is dropped.
     passing: bool,
 }
@@ -55,10 +57,29 @@ impl Drop for Stored {
     }
 }
 
-fn hash(bytes: &[u8]) -> [u8; 16] {
+fn shortened(hash: &blake3::Hash) -> [u8; 16] {
     let mut half = [0; 16];
-    half.copy_from_slice(&blake3::hash(bytes).as_bytes()[..16]);
+    half.copy_from_slice(&hash.as_bytes()[..16]);
     half
+}
+
+/// Writes one value to the end of a file, and hashes it.
+struct Appender<'a> {
+    file: &'a File,
+    at: u64,
+    hasher: blake3::Hasher,
+}
+
+impl Write for Appender<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.file.write_all_at(bytes, self.at + self.hasher.count())?;
+        self.hasher.update(bytes);
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 impl Shelf {
@@ -70,24 +91,43 @@ impl Shelf {
 
     /// The part of `file` from `end` on.
     pub(super) fn on(file: File, end: u64) -> Self {
-        Self { file: Arc::new(file), end: Arc::new(AtomicU64::new(end)), passing: false }
+        Self { file: Arc::new(file), end: Arc::new(Mutex::new(end)), passing: false }
     }
 
     /// Puts `value` into the file.
     pub fn put(&self, value: &impl Serialize) -> Result<Shelved, Fault> {
-        Ok(self.keep(&encode(value)?)?)
+        self.append(|file| {
+            rmp_serde::encode::write_named(file, value).map_err(|error| match error {
+                rmp_serde::encode::Error::InvalidValueWrite(error) => Fault::File(error.into()),
+                error => Fault::Encode(error),
+            })
+        })
     }
 
     /// Puts what is on another shelf on this one, too.
     pub fn copy(&self, shelved: &Shelved) -> Result<Shelved, Fault> {
-        Ok(self.keep(&shelved.read()?)?)
+        let bytes = shelved.read()?;
+        self.append(|file| Ok(file.write_all(&bytes)?))
     }
 
-    fn keep(&self, bytes: &[u8]) -> io::Result<Shelved> {
-        let len = bytes.len() as u64;
-        let at = self.end.fetch_add(len.next_multiple_of(BLOCK), Ordering::Relaxed);
-        self.file.write_all_at(bytes, at)?;
-        Ok(self.at(Extent { at, len, hash: hash(bytes) }))
+    fn append(
+        &self,
+        write: impl FnOnce(&mut BufWriter<Appender<'_>>) -> Result<(), Fault>,
+    ) -> Result<Shelved, Fault> {
+        let mut end = self.lock_end();
+        let mut file = BufWriter::with_capacity(
+            BUFFER,
+            Appender { file: &self.file, at: *end, hasher: blake3::Hasher::new() },
+        );
+        write(&mut file)?;
+        file.flush()?;
+        let Appender { at, hasher, .. } = file.get_ref();
+        *end += hasher.count().next_multiple_of(BLOCK);
+        Ok(self.at(Extent { at: *at, len: hasher.count(), hash: shortened(&hasher.finalize()) }))
+    }
+
+    fn lock_end(&self) -> MutexGuard<'_, u64> {
+        self.end.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// What was put at `place`.
@@ -100,7 +140,7 @@ impl Shelf {
     }
 
     pub(super) fn end(&self) -> u64 {
-        self.end.load(Ordering::Relaxed)
+        *self.lock_end()
     }
 }
 
@@ -127,7 +167,7 @@ impl Shelved {
         }
         let mut bytes = vec![0; usize::try_from(extent.len).map_err(|_| Fault::Damaged)?];
         file.read_exact_at(&mut bytes, extent.at)?;
-        if hash(&bytes) == extent.hash { Ok(bytes) } else { Err(Fault::Damaged) }
+        if shortened(&blake3::hash(&bytes)) == extent.hash { Ok(bytes) } else { Err(Fault::Damaged) }
     }
 }
 
@@ -172,6 +212,18 @@ mod tests {
         let bytes = shelf.file().metadata().unwrap().blocks() * 512;
         assert!(bytes < 100_000, "{bytes} bytes are taken");
         assert_eq!(kept.get::<String>().unwrap(), "kept");
+    }
+
+    #[test]
+    fn a_full_disk_is_reported_as_such_for_small_and_large_values() {
+        let shelf = Shelf::on(File::options().write(true).open("/dev/full").unwrap(), 0);
+        for len in [1, 2 * BUFFER] {
+            let fault = shelf.put(&vec![7_u8; len]).unwrap_err();
+            assert!(
+                matches!(&fault, Fault::File(error) if error.kind() == io::ErrorKind::StorageFull),
+                "{fault}"
+            );
+        }
     }
 
     #[test]

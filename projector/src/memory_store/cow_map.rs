@@ -6,29 +6,38 @@ use std::hash::{BuildHasher, Hash};
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-use hashbrown::{DefaultHashBuilder, HashMap};
+use hashbrown::{DefaultHashBuilder, HashTable};
 use serde::de::{SeqAccess, Visitor};
 use serde::ser::SerializeSeq;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// So few are in one piece.
+/// The index of a map with up to this many pairs has one shard.
 const FEW: usize = 1_024;
-/// And more in so many: a million tickets are some thousand in each, copied in
-/// some microseconds.
+/// A larger one has this many, each of which is copied or grown in some microseconds.
 const SHARDS: usize = 256;
+/// Pairs per chunk.
+const CHUNK: usize = 256;
 
-/// A map in pieces.
+/// A map in pieces. The pairs are in a dense list, because a hash table is up to half empty, and so that inserting
+/// after a copy was taken duplicates only the index.
 #[derive(Clone)]
 pub(crate) struct CowMap<K, V> {
-    shards: Vec<Arc<HashMap<K, V>>>,
-    /// Chooses the piece. Names come from strangers, who do not know it.
+    /// All but the last are full.
+    chunks: Vec<Arc<Vec<(K, V)>>>,
+    /// Each pair's position in the chunks.
+    shards: Vec<Arc<HashTable<u32>>>,
+    /// Names come from strangers, who do not know it.
     hasher: DefaultHashBuilder,
 }
 
 impl<K, V> Default for CowMap<K, V> {
     fn default() -> Self {
-        Self { shards: vec![Arc::default()], hasher: DefaultHashBuilder::default() }
+        Self { chunks: Vec::new(), shards: vec![Arc::default()], hasher: DefaultHashBuilder::default() }
     }
+}
+
+fn pair<K, V>(chunks: &[Arc<Vec<(K, V)>>], position: u32) -> &(K, V) {
+    &chunks[position as usize / CHUNK][position as usize % CHUNK]
 }
 
 impl<K: Debug, V: Debug> Debug for CowMap<K, V> {
@@ -39,11 +48,16 @@ impl<K: Debug, V: Debug> Debug for CowMap<K, V> {
 
 impl<K, V> CowMap<K, V> {
     pub(crate) fn len(&self) -> usize {
-        self.shards.iter().map(|shard| shard.len()).sum()
+        self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK + last.len())
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
-        self.shards.iter().flat_map(|shard| shard.iter())
+        self.chunks().flatten().map(|(key, value)| (key, value))
+    }
+
+    /// All pairs, a few hundred at a time.
+    pub(crate) fn chunks(&self) -> impl ExactSizeIterator<Item = &[(K, V)]> {
+        self.chunks.iter().map(|chunk| chunk.as_slice())
     }
 }
 
@@ -52,42 +66,83 @@ impl<K: Clone + Eq + Hash, V: Clone> CowMap<K, V> {
     pub(crate) fn with_capacity(capacity: usize) -> Self {
         let mut map = Self::default();
         if capacity > FEW {
-            // Some pieces get more than others.
+            // Some shards get more than others.
             let each = capacity / SHARDS + capacity / SHARDS / 8;
-            map.shards = (0..SHARDS).map(|_| Arc::new(HashMap::with_capacity(each))).collect();
+            map.shards = (0..SHARDS).map(|_| Arc::new(HashTable::with_capacity(each))).collect();
         }
         map
     }
 
-    fn shard(&self, key: &K) -> usize {
-        if self.shards.len() == 1 { 0 } else { (self.hasher.hash_one(key) >> 32) as usize % SHARDS }
+    /// The key's shard and hash.
+    fn locate(&self, key: &K) -> (usize, u64) {
+        let hash = self.hasher.hash_one(key);
+        (if self.shards.len() == 1 { 0 } else { (hash >> 32) as usize % SHARDS }, hash)
+    }
+
+    fn position(&self, key: &K) -> Option<u32> {
+        let (shard, hash) = self.locate(key);
+        self.shards[shard].find(hash, |position| pair(&self.chunks, *position).0 == *key).copied()
+    }
+
+    fn pair_mut(&mut self, position: u32) -> &mut (K, V) {
+        &mut Arc::make_mut(&mut self.chunks[position as usize / CHUNK])[position as usize % CHUNK]
+    }
+
+    fn index(&mut self, position: u32) {
+        let (shard, hash) = self.locate(&pair(&self.chunks, position).0);
+        let rehash = |position: &u32| self.hasher.hash_one(&pair(&self.chunks, *position).0);
+        Arc::make_mut(&mut self.shards[shard]).insert_unique(hash, position, rehash);
+    }
+
+    fn unindex(&mut self, position: u32) {
+        let (shard, hash) = self.locate(&pair(&self.chunks, position).0);
+        if let Ok(entry) = Arc::make_mut(&mut self.shards[shard]).find_entry(hash, |other| *other == position)
+        {
+            entry.remove();
+        }
     }
 
     pub(crate) fn get(&self, key: &K) -> Option<&V> {
-        self.shards[self.shard(key)].get(key)
+        Some(&pair(&self.chunks, self.position(key)?).1)
     }
 
     pub(crate) fn contains_key(&self, key: &K) -> bool {
-        self.get(key).is_some()
+        self.position(key).is_some()
     }
 
     pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let shard = self.shard(key);
-        Arc::make_mut(&mut self.shards[shard]).get_mut(key)
+        Some(&mut self.pair_mut(self.position(key)?).1)
     }
 
     pub(crate) fn insert(&mut self, key: K, value: V) {
-        if self.shards.len() == 1 && self.shards[0].len() == FEW {
-            let few = std::mem::replace(self, Self::with_capacity(FEW + 1));
-            few.iter().for_each(|(key, value)| self.insert(key.clone(), value.clone()));
+        if let Some(old) = self.get_mut(&key) {
+            *old = value;
+            return;
         }
-        let shard = self.shard(&key);
-        Arc::make_mut(&mut self.shards[shard]).insert(key, value);
+        let len = self.len();
+        if len == FEW && self.shards.len() == 1 {
+            self.shards = Self::with_capacity(FEW + 1).shards;
+            (0..FEW as u32).for_each(|position| self.index(position));
+        }
+        if len.is_multiple_of(CHUNK) {
+            self.chunks.push(Arc::new(Vec::with_capacity(len.min(CHUNK))));
+        }
+        Arc::make_mut(&mut self.chunks[len / CHUNK]).push((key, value));
+        self.index(len as u32);
     }
 
+    /// The last pair fills the gap.
     pub(crate) fn remove(&mut self, key: &K) {
-        let shard = self.shard(key);
-        Arc::make_mut(&mut self.shards[shard]).remove(key);
+        let Some(gap) = self.position(key) else { return };
+        let last = self.len() as u32 - 1;
+        self.unindex(gap);
+        self.unindex(last);
+        let moved = Arc::make_mut(&mut self.chunks[last as usize / CHUNK]).pop();
+        self.chunks.pop_if(|chunk| chunk.is_empty());
+        if let Some(moved) = moved.filter(|_| gap != last) {
+            *self.pair_mut(gap) = moved;
+            self.index(gap);
+        }
     }
 }
 
@@ -137,6 +192,21 @@ mod tests {
 
     fn sorted(map: &CowMap<u16, u8>) -> BTreeMap<u16, u8> {
         map.iter().map(|(key, value)| (*key, *value)).collect()
+    }
+
+    #[test]
+    fn a_map_can_be_emptied_in_any_order_and_filled_again() {
+        let mut map = CowMap::default();
+        for newest_first in [false, true] {
+            (0..2_000).for_each(|key| map.insert(key, 1));
+            for left in (0..2_000).rev() {
+                let key = if newest_first { left } else { 1_999 - left };
+                assert_eq!(map.get(&key), Some(&1));
+                map.remove(&key);
+                assert_eq!((map.get(&key), map.len()), (None, usize::from(left)));
+            }
+            assert_eq!(sorted(&map), BTreeMap::new());
+        }
     }
 
     proptest! {

@@ -25,7 +25,7 @@ const LOG_TARGET: &str = "usher_projector::lanes::snapshot";
 
 /// Goes up when the views make something else of a log, or write it otherwise:
 /// what another number made is not used.
-pub const VERSION: u32 = 5;
+pub const VERSION: u32 = 6;
 
 /// While the process runs, fewer new records than these are worth no snapshot:
 /// a start reads them in some tenths of a second.

@@ -1,8 +1,9 @@
-//! Tickets as they are written: a crowd's in one piece, each in as many bytes,
-//! which is read back many times faster than a million texts.
+//! Tickets in snapshots: blocks of fixed-size records, which are read back many times
+//! faster than a million texts. Only one block at a time is encoded in memory.
 
 use serde::de::Error;
-use serde::{Deserialize, Deserializer, Serializer};
+use serde::ser::SerializeSeq;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use usher_events::background::giving_way;
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
@@ -13,6 +14,7 @@ use crate::memory_store::cow_map::CowMap;
 use crate::store::Deadline;
 
 const TICKET: usize = 32;
+const TICKETS_PER_BLOCK: usize = 1_024;
 /// A ticket, its state, its number, its deadline, and where its trail ends.
 const ENTRY: usize = TICKET + 1 + 4 + 8 + 8 + 4;
 
@@ -28,12 +30,38 @@ const STATES: [TicketState; 8] = [
     TicketState::Spent,
 ];
 
-/// What is written in pieces of `N` bytes.
-fn pieces<'de, const N: usize, D: Deserializer<'de>>(deserializer: D) -> Result<&'de [[u8; N]], D::Error> {
-    match <&[u8]>::deserialize(deserializer)?.as_chunks() {
-        (pieces, []) => Ok(pieces),
-        _ => Err(D::Error::custom("truncated ticket")),
+struct Block<'a>(&'a [u8]);
+
+impl Serialize for Block<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_bytes(self.0)
     }
+}
+
+/// Writes each chunk as a block, in which `pack` appends each item's record.
+pub(super) fn write_blocks<'a, T: 'a, S: Serializer>(
+    chunks: impl ExactSizeIterator<Item = &'a [T]>,
+    pack: impl Fn(&T, &mut Vec<u8>),
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    let (mut blocks, mut bytes) = (serializer.serialize_seq(Some(chunks.len()))?, Vec::new());
+    for chunk in chunks {
+        bytes.clear();
+        giving_way(chunk).for_each(|item| pack(item, &mut bytes));
+        blocks.serialize_element(&Block(&bytes))?;
+    }
+    blocks.end()
+}
+
+/// Reads blocks with records of `N` bytes.
+pub(super) fn read_blocks<'de, const N: usize, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Vec<&'de [[u8; N]]>, D::Error> {
+    let records = |block: &'de [u8]| match block.as_chunks() {
+        (records, []) => Ok(records),
+        _ => Err(D::Error::custom("truncated record")),
+    };
+    Vec::<&[u8]>::deserialize(deserializer)?.into_iter().map(records).collect()
 }
 
 /// A list of tickets.
@@ -46,15 +74,13 @@ pub(super) mod tickets {
         tickets: &Arc<[Ticket]>,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
-        let mut bytes = Vec::with_capacity(tickets.len() * TICKET);
-        giving_way(tickets.iter()).for_each(|ticket| bytes.extend(ticket.0));
-        serializer.serialize_bytes(&bytes)
+        write_blocks(tickets.chunks(TICKETS_PER_BLOCK), |ticket, bytes| bytes.extend(ticket.0), serializer)
     }
 
     pub(in super::super) fn deserialize<'de, D: Deserializer<'de>>(
         deserializer: D,
     ) -> Result<Arc<[Ticket]>, D::Error> {
-        Ok(pieces(deserializer)?.iter().map(|ticket| Ticket(*ticket)).collect())
+        Ok(read_blocks(deserializer)?.into_iter().flatten().map(|ticket| Ticket(*ticket)).collect())
     }
 }
 
@@ -66,24 +92,24 @@ pub(super) mod entries {
         entries: &CowMap<Ticket, Entry>,
         serializer: S,
     ) -> Result<S::Ok, S::Error> {
-        let mut bytes = Vec::with_capacity(entries.len() * ENTRY);
-        for (ticket, Entry { state, number, deadline, told }) in giving_way(entries.iter()) {
+        let pack = |(ticket, Entry { state, number, deadline, told }): &(Ticket, Entry),
+                    bytes: &mut Vec<u8>| {
             bytes.extend(ticket.0);
             bytes.extend(STATES.iter().position(|known| known == state).map(|at| at as u8));
             bytes.extend(number.to_le_bytes());
             bytes.extend(deadline.at.0.to_le_bytes());
             bytes.extend(deadline.given.to_le_bytes());
             bytes.extend(told.to_le_bytes());
-        }
-        serializer.serialize_bytes(&bytes)
+        };
+        write_blocks(entries.chunks(), pack, serializer)
     }
 
     pub(in super::super) fn deserialize<'de, D: Deserializer<'de>>(
         deserializer: D,
     ) -> Result<CowMap<Ticket, Entry>, D::Error> {
-        let pieces = pieces::<ENTRY, D>(deserializer)?;
-        let mut entries = CowMap::with_capacity(pieces.len());
-        for piece in giving_way(pieces) {
+        let blocks = read_blocks::<ENTRY, D>(deserializer)?;
+        let mut entries = CowMap::with_capacity(blocks.iter().map(|block| block.len()).sum());
+        for piece in giving_way(blocks.into_iter().flatten()) {
             let (ticket, entry) = entry(piece).ok_or_else(|| D::Error::custom("invalid ticket"))?;
             entries.insert(ticket, entry);
         }

@@ -7,6 +7,8 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use usher_log::record::Offset;
 
+use super::packed::{read_blocks, write_blocks};
+
 /// Copies share all chunks but those that are written after.
 const CHUNK: usize = 4_096;
 /// An offset, and the place of the step before.
@@ -52,22 +54,18 @@ impl Trail {
 
 impl Serialize for Trail {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut bytes = Vec::with_capacity(self.len() * STEP);
-        for step in self.0.iter().flat_map(|chunk| chunk.iter()) {
+        let pack = |step: &Step, bytes: &mut Vec<u8>| {
             bytes.extend(step.offset.to_le_bytes());
             bytes.extend(step.before.to_le_bytes());
-        }
-        serializer.serialize_bytes(&bytes)
+        };
+        write_blocks(self.0.iter().map(|chunk| chunk.as_slice()), pack, serializer)
     }
 }
 
 impl<'de> Deserialize<'de> for Trail {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let (steps, []) = <&[u8]>::deserialize(deserializer)?.as_chunks::<STEP>() else {
-            return Err(D::Error::custom("truncated step"));
-        };
         let mut trail = Self::default();
-        for step in steps {
+        for step in read_blocks::<STEP, D>(deserializer)?.into_iter().flatten() {
             let (offset, before) = step.split_at(8);
             let whole = |_| D::Error::custom("invalid step");
             let offset = Offset::from_le_bytes(offset.try_into().map_err(whole)?);
