@@ -29,6 +29,13 @@ impl Halls {
         opening.exchange_halls(halls);
     }
 
+    /// The same for a plan that has just been added.
+    pub(super) fn share_new(&mut self, opening: &mut Opening, plan: &PlanName) {
+        if let Some(hall) = opening.hall_mut(plan) {
+            *hall = self.known(hall);
+        }
+    }
+
     /// The hall that is known of the same plan; this one, if none is.
     fn known(&mut self, hall: &Arc<Hall>) -> Arc<Hall> {
         if let Some(known) = self.here.get(&hall.plan()).and_then(Weak::upgrade) {

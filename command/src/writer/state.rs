@@ -221,8 +221,10 @@ impl PartitionState {
         }
         let chained = self.openings.entry_ref(opening).or_default();
         chained.fold(fact, seq, chain)?;
-        if matches!(&*fact.event, Event::OpeningScheduled(_) | Event::PlanAdded(_)) {
-            self.halls.share(&mut chained.opening);
+        match &*fact.event {
+            Event::OpeningScheduled(_) => self.halls.share(&mut chained.opening),
+            Event::PlanAdded(added) => self.halls.share_new(&mut chained.opening, &added.name),
+            _ => {}
         }
         Ok(Some(&chained.opening))
     }

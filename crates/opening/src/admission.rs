@@ -165,6 +165,7 @@ impl Opening {
             self.next_admission_at = self.next_admission_at.min(soonest);
         }
         self.policy = event.policy.clone();
+        self.stock.reset();
     }
 
     pub(super) fn admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {

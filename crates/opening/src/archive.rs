@@ -27,6 +27,7 @@ impl Opening {
 
     /// Whether it is archived at `now`.
     pub fn is_archived(&self, now: Timestamp) -> bool {
-        self.archived_from().is_some_and(|from| now >= from)
+        // Asked for every command, so the showings are looked at only when they could matter.
+        now >= self.closed_at.plus_s(ARCHIVED_AFTER_S) && self.archived_from().is_some_and(|from| now >= from)
     }
 }

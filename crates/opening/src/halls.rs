@@ -21,6 +21,11 @@ impl Opening {
         &self.halls
     }
 
+    /// The hall of one plan, to exchange it for an equal one before a showing uses it.
+    pub fn hall_mut(&mut self, plan: &PlanName) -> Option<&mut Arc<Hall>> {
+        self.halls.get_mut(plan)
+    }
+
     /// Gives it these halls, of the same plans, for its own, which come back.
     /// Without any it decides nothing.
     pub fn exchange_halls(&mut self, halls: BTreeMap<PlanName, Arc<Hall>>) -> BTreeMap<PlanName, Arc<Hall>> {

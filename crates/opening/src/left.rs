@@ -1,11 +1,32 @@
 //! What is left for who comes next: nobody is called into a hall that is sold out.
 
+use std::collections::BTreeSet;
+use std::sync::OnceLock;
+
 use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
 use super::Opening;
 use super::choosing::PlaceRules;
 use super::seats::ShowingSeats;
+
+/// The showings that have seats left. Every event asks whether a seat is left, and must not
+/// search thousands of sold-out showings for it. Built on first use, and not stored.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Stock(OnceLock<[ByStart; 2]>);
+
+/// Showings by their start and their index.
+type ByStart = BTreeSet<(Timestamp, usize)>;
+
+/// A time before any wheelchair place is released, and one after all are. The stock has a set for each.
+const EARLY_AND_LATE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
+
+impl Stock {
+    /// For rare changes: of the policy, or of a showing's time, hall or cancellation.
+    pub(super) fn reset(&mut self) {
+        self.0.take();
+    }
+}
 
 impl Opening {
     /// How many more may come in, at most `most`, so that each finds a seat: whoever
@@ -19,7 +40,7 @@ impl Opening {
         let choosing = here.saturating_sub(self.holding) as usize;
         let enough = choosing + most as usize;
         let mut left = 0;
-        for shown in &self.showings {
+        for shown in self.with_seats_left(now) {
             left += self.left_in(shown, now);
             if left >= enough {
                 return most;
@@ -41,10 +62,54 @@ impl Opening {
         self.halls.get(&shown.showing.plan).map_or(0, |hall| shown.vacancy.left(&hall.floor, rules))
     }
 
-    /// When places that are kept for wheelchairs are for everybody next.
+    /// When places that are kept for wheelchairs are for everybody next, in a showing that then has seats left.
     pub(super) fn next_unkept(&self, now: Timestamp) -> Option<Timestamp> {
-        let times =
-            self.showings.iter().filter_map(|shown| self.policy.wheelchair_until(shown.showing.starts_at));
-        times.filter(|at| *at > now).min()
+        let [_, late] = self.stock();
+        let (starts_at, _) = late.range(after(now.plus_s(self.policy.wheelchair_until_s?))..).next()?;
+        self.policy.wheelchair_until(*starts_at)
     }
+
+    /// The showings that are on sale and have seats left at `now`.
+    fn with_seats_left(&self, now: Timestamp) -> impl Iterator<Item = &ShowingSeats> {
+        let [early, late] = self.stock();
+        let on_sale = after(Timestamp(now.0.saturating_sub(i64::from(self.policy.sold_until_s) * 1_000)));
+        let kept = after(now.plus_s(self.policy.wheelchair_until_s.unwrap_or(0))).max(on_sale);
+        late.range(on_sale..kept).chain(early.range(kept..)).map(|(_, at)| &self.showings[*at])
+    }
+
+    fn stock(&self) -> &[ByStart; 2] {
+        self.stock.0.get_or_init(|| {
+            EARLY_AND_LATE.map(|time| {
+                let left = self.showings.iter().enumerate().filter(|(_, shown)| self.has_left(shown, time));
+                left.map(|(at, shown)| (shown.showing.starts_at, at)).collect()
+            })
+        })
+    }
+
+    /// Whether a showing has a seat for anybody under the seating rules of `time`.
+    fn has_left(&self, shown: &ShowingSeats, time: Timestamp) -> bool {
+        let rules = PlaceRules::in_force(&self.policy, &shown.showing, time);
+        let hall = self.halls.get(&shown.showing.plan).filter(|_| !shown.showing.cancelled);
+        hall.is_some_and(|hall| shown.vacancy.has_left(&hall.floor, rules))
+    }
+
+    /// A showing is new, or its seats have changed.
+    pub(super) fn restock(&mut self, at: usize) {
+        let Some(mut stock) = self.stock.0.take() else { return };
+        let shown = &self.showings[at];
+        let key = (shown.showing.starts_at, at);
+        for (showings, time) in stock.iter_mut().zip(EARLY_AND_LATE) {
+            if self.has_left(shown, time) {
+                showings.insert(key);
+            } else {
+                showings.remove(&key);
+            }
+        }
+        self.stock.0 = stock.into();
+    }
+}
+
+/// Sorts after the showings that start at `time` or earlier.
+fn after(time: Timestamp) -> (Timestamp, usize) {
+    (time, usize::MAX)
 }

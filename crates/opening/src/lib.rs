@@ -88,6 +88,7 @@ pub use sources::{ReportedSource, SourceFigures};
 pub use timers::Due;
 
 use holds::{Choice, Hold, Visitor};
+use left::Stock;
 use refunds::Refund;
 use returns::Returns;
 use seats::ShowingSeats;
@@ -169,6 +170,8 @@ pub struct Opening {
     showings: Vec<ShowingSeats>,
     /// The place of each in the list.
     showing_at: HashMap<ShowingId, usize>,
+    #[serde(skip)]
+    stock: Stock,
     /// Seats that are not sold yet, of each showing, by when they are.
     #[serde(with = "as_pairs")]
     opening_seats: BTreeMap<(Timestamp, u32), Vec<u32>>,

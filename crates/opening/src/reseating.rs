@@ -56,6 +56,7 @@ impl Opening {
         let moved: Vec<Option<u32>> =
             old.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();
 
+        self.stock.reset();
         let before = std::mem::replace(&mut self.showings[at], new.showing(&event.showing));
         for state in SeatState::ALL {
             let were = before.states.iter().zip(&moved).filter(|(was, _)| **was == state);

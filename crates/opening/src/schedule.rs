@@ -2,7 +2,7 @@
 
 mod checks;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 use serde_json::Value;
 use usher_events::event::{
@@ -50,7 +50,7 @@ impl Opening {
         }
         let shown = asked.showings.iter().filter_map(|showing| seats.get(&showing.plan));
         check_showings("showings", asked.showings.len(), shown.sum())?;
-        let mut halls = BTreeMap::new();
+        let (mut halls, mut ids) = (BTreeMap::new(), HashSet::new());
         for (i, showing) in asked.showings.iter().enumerate() {
             check_showing(&format!("showings[{i}]."), showing)?;
             let Some((name, plan)) = asked.plans.get_key_value(&showing.plan) else {
@@ -63,7 +63,7 @@ impl Opening {
                 let hall = halls.entry(name).or_insert_with(|| Hall::new(plan));
                 check_prices(&format!("showings[{i}].prices"), showing, hall)?;
             }
-            if asked.showings[..i].iter().any(|earlier| earlier.showing == showing.showing) {
+            if !ids.insert(&showing.showing) {
                 let problem = format!("duplicate showing `{}`", showing.showing);
                 return Err(Refusal::invalid(format!("showings[{i}].showing"), problem));
             }

@@ -218,6 +218,7 @@ impl Opening {
         self.sell_later(at, &hall, |_| true);
         self.showing_at.insert(showing.showing.clone(), at);
         self.showings.push(hall.showing(showing));
+        self.restock(at);
         Ok(())
     }
 
@@ -236,6 +237,7 @@ impl Opening {
             shown.states[*seat as usize] = state;
         }
         Vacancy::set(&mut shown.vacancy, &hall.floor, seats, state == SeatState::Free);
+        self.restock(showing);
     }
 
     pub(super) fn seats_blocked(
@@ -248,7 +250,9 @@ impl Opening {
         self.set_seats(at, &seats, if blocked { SeatState::Blocked } else { SeatState::Free });
         let seats: HashSet<u32> = seats.into_iter().collect();
         self.opening_seats.retain(|(_, of), waiting| {
-            waiting.retain(|seat| *of as usize != at || !seats.contains(seat));
+            if *of as usize == at {
+                waiting.retain(|seat| !seats.contains(seat));
+            }
             !waiting.is_empty()
         });
         Ok(())

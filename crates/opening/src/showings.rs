@@ -205,6 +205,7 @@ impl Opening {
         let shown = &mut self.showings[at];
         shown.showing.released.clone_from(&showing.released);
         Arc::make_mut(&mut shown.vacancy).released = seats.into_iter().collect();
+        self.restock(at);
         Ok(())
     }
 
@@ -212,6 +213,7 @@ impl Opening {
         let name = &event.showing.showing;
         let at = self.find_showing(name).ok_or_else(|| ApplyError::Showing(name.clone()))?;
         let before = std::mem::replace(&mut self.showings[at].showing, event.showing.clone());
+        self.stock.reset();
         if !event.showing.cancelled || before.cancelled {
             return Ok(());
         }

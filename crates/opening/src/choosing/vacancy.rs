@@ -158,6 +158,11 @@ impl Vacancy {
         self.count(None) as usize + free.filter(|seat| rules.let_anybody(floor, self, **seat)).count()
     }
 
+    /// Whether [`Self::left`] is above zero.
+    pub(crate) fn has_left(&self, floor: &Floor, rules: PlaceRules) -> bool {
+        self.count(None) > 0 || self.left(floor, rules) > 0
+    }
+
     /// What a row has room for, with the seats that are reserved or without.
     pub(super) fn capacity(&self, row: usize, reserved: bool) -> RowCapacity {
         if reserved { self.rows[row].for_any } else { self.rows[row].for_all }

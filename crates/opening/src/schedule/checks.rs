@@ -10,8 +10,8 @@ use usher_events::time::Timestamp;
 
 use crate::{Refusal, quicknet};
 
-/// The most showings of one opening.
-const MAX_SHOWINGS: usize = 500;
+/// The most showings of one opening: a blockbuster's first week in a cinema chain.
+const MAX_SHOWINGS: usize = 5_000;
 /// The most plans of one opening: each of its showings may have a hall of its own.
 const MAX_PLANS: usize = MAX_SHOWINGS;
 /// The most seats of all plans of one opening: 150 houses with eight halls each.

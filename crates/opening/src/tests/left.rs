@@ -1,7 +1,7 @@
 //! Who is called in when little is left.
 
 use usher_events::event::*;
-use usher_events::plan::SeatKind;
+use usher_events::plan::{SeatKind, Showing};
 use usher_events::policy::Policy;
 
 use super::facts::*;
@@ -73,4 +73,38 @@ fn an_opening_that_sells_no_seats_itself_calls_whoever_has_room() {
     let asked = Schedule { showings: vec![], plans: [].into(), ..small() };
     let line = given(open_as(asked)).and(joined(ANN, 1)).and(joined(BEN, 2));
     line.when(Command::AdmitNext).then(admitted(at(0), &[(ANN, 1), (BEN, 2)]));
+}
+
+#[test]
+fn admissions_follow_the_showings_and_seats_that_change_during_the_sale() {
+    let mut line =
+        ann_holds(Schedule { policy: Policy { sold_until_s: 600, ..small().policy }, ..small() }, &ALL)
+            .at(at(3));
+    let matinee = showing("matinee");
+    let changed = |showing| Event::from(ShowingChanged { at: at(3), showing });
+    let (id, all) = (matinee.showing.clone(), seats(&ALL));
+    let (reason, kept) = ("stage".to_owned(), vec![]);
+    let blocked =
+        SeatsBlocked { at: at(3), showing: id.clone(), seats: all.clone(), reason, until: None, kept };
+    assert!(line.opening.due(at(3)).is_none());
+    for (event, admits) in [
+        (ShowingAdded { at: at(3), showing: matinee.clone() }.into(), true),
+        (blocked.into(), false),
+        (SeatsUnblocked { at: at(3), showing: id, seats: all, by_hand: true }.into(), true),
+        (changed(Showing { cancelled: true, ..matinee.clone() }), false),
+        (changed(matinee.clone()), true),
+        (changed(Showing { starts_at: at(0), ..matinee }), true),
+        (
+            PolicyChanged {
+                at: at(3),
+                policy: Policy { sold_until_s: 3, ..small().policy },
+                changed: vec![],
+            }
+            .into(),
+            false,
+        ),
+    ] {
+        line.happened(event.clone());
+        assert_eq!(line.opening.due(at(3)).is_some(), admits, "after {event:?}");
+    }
 }

@@ -277,15 +277,15 @@ fn refused_with(given: &Given, command: Command, field: &str, problem: &str) {
 #[test]
 fn what_people_bring_is_scheduled() {
     // A chain with halls of its own, and a season in a stadium.
-    nothing_yet().when(with_halls(150, 300, 300)).event();
+    nothing_yet().when(with_halls(1_300, 200, 3_700)).event();
     nothing_yet().when(with_halls(1, 60_000, 80)).event();
 }
 
 #[test]
 fn who_asks_for_more_than_an_opening_may_have_is_told_which_limit_it_is_and_what_to_do() {
     let refused = |command, field, problem| refused_with(&nothing_yet(), command, field, problem);
-    refused(with_halls(501, 1, 0), "plans", "501 plans, but the limit is 500");
-    refused(with_halls(1, 1, 500), "showings", "501 showings, but the limit is 500");
+    refused(with_halls(5_001, 1, 0), "plans", "5001 plans, but the limit is 5000");
+    refused(with_halls(1, 1, 5_000), "showings", "5001 showings, but the limit is 5000");
     refused(with_halls(6, 90_000, 0), "plans", "540000 seats in all its plans, but the limit is 500000");
     let problem = "10100000 seats in all its showings, but the limit is 10000000";
     refused(with_halls(1, 100_000, 100), "showings", problem);
@@ -301,9 +301,9 @@ fn what_is_added_later_counts_with_what_there_is() {
         given.done(command);
         given
     };
-    let many = scheduled(with_halls(500, 1, 0));
-    refused_with(&many, add_plan(hall_of(1)), "plan", "501 plans, but the limit is 500");
-    refused_with(&many, midnight("hall-0"), "showing", "501 showings, but the limit is 500");
+    let many = scheduled(with_halls(5_000, 1, 0));
+    refused_with(&many, add_plan(hall_of(1)), "plan", "5001 plans, but the limit is 5000");
+    refused_with(&many, midnight("hall-0"), "showing", "5001 showings, but the limit is 5000");
     let large = scheduled(with_halls(5, 90_000, 106));
     large.when(add_plan(hall_of(50_000))).event();
     let problem = "500001 seats in all its plans, but the limit is 500000";
@@ -315,7 +315,7 @@ fn what_is_added_later_counts_with_what_there_is() {
 #[test]
 fn an_opening_from_before_the_limits_stays_as_it_is() {
     let mut open = given(open());
-    for i in 0..600 {
+    for i in 0..5_100 {
         let name = plan_name(&format!("hall-{i}"));
         open.happened(PlanAdded { at: at(1), name: name.clone(), plan: hall() }.into());
         open.happened(
@@ -325,7 +325,7 @@ fn an_opening_from_before_the_limits_stays_as_it_is() {
     }
     open.when(Command::SetMessage { message: Some("Welcome".to_owned()) }).event();
     let last =
-        Command::AddShowing { showing: Showing { plan: plan_name("hall-599"), ..showing("night-599") } };
+        Command::AddShowing { showing: Showing { plan: plan_name("hall-5099"), ..showing("night-5099") } };
     let Resource::Showing { seats, .. } = open.resource(&last) else { panic!("it is there") };
     assert_eq!(seats, hall().seating.seats().count());
 }
