@@ -2,8 +2,10 @@
 //! they are not part of the plain list, which every waiting page reloads when it changes.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
+use axum::http::HeaderMap;
+use axum::response::Response;
 use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::plan::{SeatKind, Showing};
 use usher_events::states::SeatState;
@@ -12,17 +14,22 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use crate::answer::Ready;
+use crate::answer::{Ready, once};
 use crate::breaker;
 use crate::cache::{Cached, LIFETIME, Wanted};
 use crate::halls::Showings;
+use crate::only::Only;
 use crate::openings::ShowingsDocument;
 use crate::state::QueryState;
 
 /// The response, and what the next one can reuse.
 #[derive(Debug)]
 pub(crate) struct Availability {
-    pub(crate) ready: Ready,
+    showings: Arc<Showings>,
+    /// In the order of the showings.
+    left: Vec<u64>,
+    as_of: AsOf,
+    whole: OnceLock<Ready>,
     /// The counts that took a seat map to find.
     counted: BTreeMap<ShowingId, Counted>,
 }
@@ -31,6 +38,18 @@ pub(crate) struct Availability {
 struct Counted {
     left: u64,
     position: Offset,
+}
+
+impl Availability {
+    pub(crate) fn answer(&self, only: &Only, headers: &HeaderMap) -> Result<Option<Response>, Problem> {
+        let ready = || {
+            let left =
+                self.showings.all.iter().map(|showing| &showing.showing).zip(self.left.iter().copied());
+            let left = left.filter(|(showing, _)| only.has(showing)).collect();
+            ShowingsDocument::ready(&self.showings, only, Some(&left), self.as_of.clone())
+        };
+        Ok(if only.is_all() { once(&self.whole, ready)?.answer(headers) } else { ready()?.answer(headers) })
+    }
 }
 
 impl QueryState {
@@ -60,9 +79,9 @@ impl QueryState {
         let status = cached.value.as_ref().ok_or_else(|| self.missing("opening", partition, position))?;
         let halls = status.current_halls().ok_or_else(breaker::unavailable)?;
         let notes = self.notes(opening, partition, Wanted::at(position)).await?;
-        let Showings { all, list, version } = &*halls.showings.value;
-        let (mut left, mut counted) = (BTreeMap::new(), BTreeMap::new());
-        for showing in all {
+        let showings = Arc::clone(&halls.showings.value);
+        let (mut left, mut counted) = (Vec::new(), BTreeMap::new());
+        for showing in &showings.all {
             let id = &showing.showing;
             let free = if showing.cancelled { 0 } else { halls.free_in(id) };
             let known = previous.and_then(|previous| previous.counted.get(id)).copied();
@@ -71,17 +90,11 @@ impl QueryState {
                 Some(known) => Some(known),
                 None => self.count_without_house_seats(opening, partition, showing, position).await?,
             };
-            left.insert(id, count.map_or(free, |count| count.left));
+            left.push(count.map_or(free, |count| count.left));
             counted.extend(count.map(|count| (id.clone(), count)));
         }
-        let document = ShowingsDocument {
-            showings: list,
-            showings_version: version,
-            seats_left: Some(&left),
-            as_of: AsOf::one(partition, position),
-        };
-        let ready = Ready::weakly(&document, &(version, &left))?;
-        Ok((Availability { ready, counted }, position))
+        let as_of = AsOf::one(partition, position);
+        Ok((Availability { showings, left, as_of, whole: OnceLock::new(), counted }, position))
     }
 
     /// The booking view counts unreleased house seats as free. None if the showing has none.

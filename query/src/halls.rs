@@ -2,8 +2,8 @@
 //! there are. Both are read again only after something of them changed, as the
 //! queue view notes it: a join costs nothing here.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::collections::{BTreeSet, HashMap};
+use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
 use std::time::{Duration, Instant};
 
 use serde::Serialize;
@@ -17,12 +17,12 @@ use usher_events::time::{Timestamp, rfc3339};
 use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
-use usher_projector::booking::SeatCounts;
 use usher_projector::queue::HallChanges;
 use usher_projector::store::AsOf;
 use utoipa::ToSchema;
 
 use crate::cache::{Cached, Wanted};
+use crate::counts::Counts;
 use crate::state::{QueryState, away};
 
 /// The booking view is asked so often whatever is noted: notes may be missing
@@ -95,7 +95,8 @@ pub(crate) struct Showings {
 }
 
 impl Showings {
-    fn new(showings: Vec<Showing>) -> Result<Self, Problem> {
+    /// Some showings as they are sent.
+    pub(crate) fn list_of<'a>(showings: impl Iterator<Item = &'a Showing>) -> Result<Box<RawValue>, Problem> {
         let document = |showing: &Showing| ShowingDocument {
             showing: showing.showing.to_string(),
             title: showing.title.clone(),
@@ -111,8 +112,12 @@ impl Showings {
             external_id: showing.external_id.clone(),
             prices: showing.prices.clone(),
         };
-        let listed: Vec<_> = showings.iter().map(document).collect();
-        let list = serde_json::value::to_raw_value(&listed).map_err(Problem::internal)?;
+        let listed: Vec<_> = showings.map(document).collect();
+        serde_json::value::to_raw_value(&listed).map_err(Problem::internal)
+    }
+
+    fn new(showings: Vec<Showing>) -> Result<Self, Problem> {
+        let list = Self::list_of(showings.iter())?;
         let mut version = Hash(Sha256::digest(list.get()).into()).to_string();
         version.truncate(16);
         Ok(Self { all: showings, list, version })
@@ -132,9 +137,13 @@ pub(crate) struct Known<T> {
 }
 
 impl<T: Clone> Known<T> {
+    fn is_recent(&self) -> bool {
+        self.asked_at.elapsed() < SURE_EVERY
+    }
+
     /// The same as of `position`, if nothing changed up to there.
     fn still(&self, is_as_at: impl FnOnce(Offset) -> bool, position: Offset) -> Option<Self> {
-        let is_so = self.asked_at.elapsed() < SURE_EVERY && is_as_at(self.position);
+        let is_so = self.is_recent() && is_as_at(self.position);
         is_so.then(|| Self { position: self.position.max(position), ..self.clone() })
     }
 
@@ -155,7 +164,7 @@ impl<T: Clone> Known<T> {
 /// What is known of an opening's halls.
 #[derive(Debug, Clone)]
 pub(crate) struct Halls {
-    pub(crate) counts: Known<Arc<BTreeMap<ShowingId, SeatCounts>>>,
+    pub(crate) counts: Known<Arc<Counts>>,
     pub(crate) showings: Known<Arc<Showings>>,
 }
 
@@ -167,12 +176,12 @@ impl Halls {
 
     /// How many seats are in `state`, over all showings.
     pub(crate) fn count(&self, state: SeatState) -> u64 {
-        self.counts.value.values().filter_map(|counts| counts.get(&state)).sum()
+        self.counts.value.total(state)
     }
 
     /// How many seats of a showing are free.
     pub(crate) fn free_in(&self, showing: &ShowingId) -> u64 {
-        self.counts.value.get(showing).and_then(|counts| counts.get(&SeatState::Free)).copied().unwrap_or(0)
+        self.counts.value.free_in(showing)
     }
 }
 
@@ -183,20 +192,35 @@ pub(crate) struct Notes {
     are_taken: bool,
     /// Up to here anything may have changed.
     from: Offset,
-    /// After the newest change of a showing's seats.
-    seats: Arc<BTreeMap<ShowingId, Offset>>,
+    /// Shared with later notes. Whoever still has these may find a change early, which only causes a read.
+    seats: Arc<RwLock<SeatChanges>>,
     /// After the newest change of any seat.
     newest: Offset,
+}
+
+/// The position after the newest change of each showing's seats.
+#[derive(Debug, Default)]
+struct SeatChanges {
+    by_showing: HashMap<ShowingId, Offset>,
+    in_order: BTreeSet<(Offset, ShowingId)>,
+}
+
+impl SeatChanges {
+    fn note(&mut self, showing: ShowingId, at: Offset) {
+        if let Some(before) = self.by_showing.insert(showing.clone(), at) {
+            self.in_order.remove(&(before, showing.clone()));
+        }
+        self.in_order.insert((at, showing));
+    }
 }
 
 impl Notes {
     /// With what is noted since.
     fn and(&self, since: HallChanges) -> Self {
         let newest = since.seats.values().copied().max().unwrap_or(0);
-        let mut seats = Arc::clone(&self.seats);
-        if !since.seats.is_empty() {
-            Arc::make_mut(&mut seats).extend(since.seats);
-        }
+        let mut changes = self.seats.write().unwrap_or_else(PoisonError::into_inner);
+        since.seats.into_iter().for_each(|(showing, at)| changes.note(showing, at));
+        let seats = Arc::clone(&self.seats);
         // A view that is made anew says an earlier position than it did before.
         let from = self.from.max(since.listed.unwrap_or(0));
         Self { are_taken: since.listed.is_some(), from, seats, newest: self.newest.max(newest) }
@@ -214,7 +238,18 @@ impl Notes {
 
     /// Whether the seats of `showing` are as they were at `position`.
     pub(crate) fn seats_as_at(&self, showing: &ShowingId, position: Offset) -> bool {
-        self.lists_as_at(position) && self.seats.get(showing).is_none_or(|at| *at <= position)
+        self.lists_as_at(position) && self.seats().by_showing.get(showing).is_none_or(|at| *at <= position)
+    }
+
+    /// The showings whose seats changed after `position`.
+    fn changed_since(&self, position: Offset) -> Vec<ShowingId> {
+        let seats = self.seats();
+        let newer = seats.in_order.iter().rev().take_while(|(at, _)| *at > position);
+        newer.map(|(_, showing)| showing.clone()).collect()
+    }
+
+    fn seats(&self) -> RwLockReadGuard<'_, SeatChanges> {
+        self.seats.read().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -251,18 +286,7 @@ impl QueryState {
         let kept = self.notes(opening, partition, Wanted::newest(at_least)).await?;
         let (notes, position) = (&kept.value, kept.position);
 
-        let known_counts = known.map(|known| &known.counts);
-        let counts_as_at = |at| notes.counts_as_at(at);
-        let counts = match known_counts.and_then(|known| known.still(counts_as_at, position)) {
-            Some(counts) => counts,
-            None => {
-                read_bookings("counts");
-                let found = self.bookings.counts(opening, partition).await.map_err(away)?;
-                let AsOf { position: at, takeover, value } = found;
-                let found = AsOf { position: at, takeover, value: Arc::new(value) };
-                Known::or_newer(found, counts_as_at, position, known_counts)
-            }
-        };
+        let counts = self.counts(opening, partition, &kept, known.map(|known| &known.counts)).await?;
 
         let known_showings = known.map(|known| &known.showings);
         let lists_as_at = |at| notes.lists_as_at(at);
@@ -277,6 +301,33 @@ impl QueryState {
             }
         };
         Ok(Halls { counts, showings })
+    }
+
+    /// The seat counts. While the list of showings stays the same, only those that changed are read.
+    async fn counts(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        notes: &Cached<Notes>,
+        known: Option<&Known<Arc<Counts>>>,
+    ) -> Result<Known<Arc<Counts>>, Problem> {
+        let (position, notes) = (notes.position, &notes.value);
+        let counts_as_at = |at| notes.counts_as_at(at);
+        if let Some(counts) = known.and_then(|known| known.still(counts_as_at, position)) {
+            return Ok(counts);
+        }
+        read_bookings("counts");
+        let Some(base) = known.filter(|base| base.is_recent() && notes.lists_as_at(base.position)) else {
+            let found = self.bookings.counts(opening, partition).await.map_err(away)?;
+            let found = found.map(|all| Arc::new(Counts::new(&all)));
+            return Ok(Known::or_newer(found, counts_as_at, position, known));
+        };
+        let changed = notes.changed_since(base.position);
+        let found = self.bookings.counts_of(opening, partition, &changed).await.map_err(away)?;
+        let mut found = found.map(|changed| Arc::new(Counts::clone(&base.value).with(&changed)));
+        // The other showings are known only as far as the notes go.
+        found.position = found.position.min(position);
+        Ok(Known { asked_at: base.asked_at, ..Known::or_newer(found, counts_as_at, position, known) })
     }
 }
 

@@ -1,16 +1,17 @@
 //! Whether anything is left for who comes next, by the rules that the writer calls
 //! people in by: who waits should know it, and who thinks of joining.
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::collections::{BTreeMap, HashMap};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use usher_events::ids::{OpeningId, PlanName, SeatId};
+use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Plan, SeatKind, Showing};
 use usher_events::policy::Policy;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
 use usher_log::Partition;
+use usher_log::record::Offset;
 
 use crate::cache::{Cached, Wanted};
 use crate::halls::{Halls, read_bookings};
@@ -35,6 +36,24 @@ fn is_kept(kind: SeatKind, policy: &Policy, showing: &Showing, now: Timestamp) -
     }
 }
 
+/// Showings whose free seats are all reserved. Finding that out takes a seat map, and a
+/// sold-out chain has thousands of them, so each status passes this on to the next.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct OnlyReserved(Arc<Mutex<HashMap<ShowingId, (Offset, Premises)>>>);
+
+/// What that finding depends on, besides the seat map.
+#[derive(Debug, PartialEq, Eq)]
+struct Premises {
+    free: u64,
+    kept: [bool; 2],
+}
+
+impl OnlyReserved {
+    fn lock(&self) -> MutexGuard<'_, HashMap<ShowingId, (Offset, Premises)>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
 impl QueryState {
     /// Whether nobody who comes in now would find a seat. Where none are sold here, it
     /// is never so.
@@ -44,12 +63,23 @@ impl QueryState {
         partition: Partition,
         policy: &Policy,
         halls: &Halls,
+        only_reserved: &OnlyReserved,
     ) -> Result<bool, Problem> {
         let (showings, now) = (&halls.showings.value.all, Timestamp::now());
         let is_sold = |showing: &&Showing| !showing.cancelled && now < policy.sold_until(showing.starts_at);
+        let position = halls.position();
+        let notes = self.notes(opening, partition, Wanted::at(0)).await?;
         for showing in showings.iter().filter(is_sold) {
             let free = halls.free_in(&showing.showing);
             if free == 0 {
+                continue;
+            }
+            let kinds = [SeatKind::Wheelchair, SeatKind::Companion];
+            let premises = Premises { free, kept: kinds.map(|kind| is_kept(kind, policy, showing, now)) };
+            let still_holds = |(at, then): &(Offset, Premises)| {
+                *then == premises && notes.value.seats_as_at(&showing.showing, *at)
+            };
+            if only_reserved.lock().get(&showing.showing).is_some_and(still_holds) {
                 continue;
             }
             let reserved = self.reserved(opening, partition, &showing.plan).await?;
@@ -66,6 +96,7 @@ impl QueryState {
             if seats.filter(|seat| seat.state == SeatState::Free).any(|seat| !kept(&seat.seat)) {
                 return Ok(false);
             }
+            only_reserved.lock().insert(showing.showing.clone(), (shown.position.min(position), premises));
         }
         Ok(!showings.is_empty())
     }

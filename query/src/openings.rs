@@ -18,9 +18,10 @@ use utoipa_axum::routes;
 use crate::after::After;
 use crate::answer::Ready;
 use crate::breaker;
-use crate::cache::Wanted;
+use crate::cache::{LIFETIME, Wanted};
 use crate::halls::{ShowingDocument, Showings};
 use crate::listing::{ListQuery, OpeningsDocument};
+use crate::only::Only;
 use crate::state::QueryState;
 use crate::status::StatusDocument;
 
@@ -42,6 +43,8 @@ struct StatusQuery {
 struct ShowingsQuery {
     #[serde(default)]
     seats_left: bool,
+    #[serde(default)]
+    only: Only,
     after: Option<AsOf>,
 }
 
@@ -49,17 +52,32 @@ struct ShowingsQuery {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ShowingsDocument<'a> {
     #[schema(value_type = Vec<ShowingDocument>)]
-    pub(crate) showings: &'a RawValue,
+    showings: &'a RawValue,
     /// Version of the list, as in the compact status. It changes when the list does.
     #[schema(example = "3f1b6c0d9a27e854")]
-    pub(crate) showings_version: &'a str,
+    showings_version: &'a str,
     /// Only with `seats_left=true`: the free seats of each showing, without unreleased `house` seats. 0 for a
     /// cancelled showing.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = std::collections::BTreeMap<String, u64>, required = false, example = json!({"gangnam-1-1900": 212}))]
-    pub(crate) seats_left: Option<&'a BTreeMap<&'a ShowingId, u64>>,
+    seats_left: Option<&'a BTreeMap<&'a ShowingId, u64>>,
     #[schema(value_type = String, example = "3.1042")]
-    pub(crate) as_of: AsOf,
+    as_of: AsOf,
+}
+
+impl ShowingsDocument<'_> {
+    pub(crate) fn ready(
+        Showings { all, list, version }: &Showings,
+        only: &Only,
+        seats_left: Option<&BTreeMap<&ShowingId, u64>>,
+        as_of: AsOf,
+    ) -> Result<Ready, Problem> {
+        let some = (!only.is_all()).then(|| Showings::list_of(all.iter().filter(|it| only.has(&it.showing))));
+        let some = some.transpose()?;
+        let showings = some.as_ref().unwrap_or(list);
+        let document = ShowingsDocument { showings, showings_version: version, seats_left, as_of };
+        Ready::weakly(&document, &(version, seats_left))
+    }
 }
 
 /// List openings, ordered by id.
@@ -96,7 +114,7 @@ async fn openings(
 /// Get an opening's status.
 ///
 /// The response is identical for all callers, so a CDN can cache it. The compact form stays small regardless of the
-/// number of showings.
+/// number of showings. With more than 500 showings, the status is always compact.
 #[utoipa::path(
     get, path = "/v1/openings/{opening}", tag = "openings",
     params(
@@ -132,6 +150,7 @@ async fn status(
     params(
         ("opening" = String, Path),
         ("seats_left" = Option<bool>, Query, description = "`true`: add the number of seats left in each showing"),
+        ("only" = Option<String>, Query, description = "Up to 100 showing ids, separated by commas: list only these"),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
@@ -143,7 +162,7 @@ async fn status(
 async fn showings(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(ShowingsQuery { seats_left, after }): Query<ShowingsQuery>,
+    Query(ShowingsQuery { seats_left, only, after }): Query<ShowingsQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let partition = state.partition_of(&opening);
@@ -152,7 +171,7 @@ async fn showings(
     if seats_left {
         let counted = state.availability(&opening, partition, at_least).await?;
         let not_there = || state.missing("opening", partition, counted.position);
-        return counted.value.ready.answer(&headers).ok_or_else(not_there);
+        return counted.value.answer(&only, &headers)?.ok_or_else(not_there);
     }
     let kept = state.status(&opening, partition, Wanted::at(at_least)).await?;
     let not_there = || state.missing("opening", partition, kept.position);
@@ -160,8 +179,13 @@ async fn showings(
     // This document has no mark for stale data, so it must include what the caller asks for.
     let showings =
         showings.filter(|showings| showings.position >= at_least).ok_or_else(breaker::unavailable)?;
-    let Showings { list, version, .. } = &*showings.value;
-    let as_of = AsOf::one(partition, kept.position.min(showings.position));
-    let document = ShowingsDocument { showings: list, showings_version: version, seats_left: None, as_of };
-    Ready::weakly(&document, version)?.answer(&headers).ok_or_else(not_there)
+    let position = kept.position.min(showings.position);
+    let ready = || ShowingsDocument::ready(&showings.value, &only, None, AsOf::one(partition, position));
+    if !only.is_all() {
+        return ready()?.answer(&headers).ok_or_else(not_there);
+    }
+    // Every visitor loads the list, which can have a megabyte: it is compressed once for all of them.
+    let (version, wanted) = (showings.value.version.clone(), Wanted { at_least, settle: LIFETIME });
+    let write = |_| async { Ok::<_, Problem>((ready()?, position)) };
+    state.showings.get(&opening, version, wanted, write).await?.value.answer(&headers).ok_or_else(not_there)
 }

@@ -79,6 +79,7 @@ impl QueryState {
         self.notes.forget(is_stale);
         self.seats.forget(is_stale);
         self.statuses.forget(is_stale);
+        self.showings.forget(is_stale);
         self.sales.forget(is_stale);
         self.availability.forget(is_stale);
         self.documents.forget(is_stale);

@@ -20,6 +20,7 @@ use utoipa_axum::routes;
 
 use crate::after::{After, Views};
 use crate::answer::json;
+use crate::only::ByShowing;
 use crate::sales::{SalesTotal, ShowingSales};
 use crate::state::{QueryState, away};
 
@@ -101,6 +102,7 @@ struct OpeningReport<'a> {
     security(("operator" = [])),
     params(
         ("opening" = String, Path),
+        ("only" = Option<String>, Query, description = "Up to 100 showing ids, separated by commas: list only these in `showings`"),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
@@ -112,11 +114,11 @@ struct OpeningReport<'a> {
 async fn report(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(after): Query<After>,
+    Query(ByShowing { only, after }): Query<ByShowing>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let (partition, at_least) = after.wait(&state, &opening, Views::Both).await?;
+    let (partition, at_least) = After::new(after).wait(&state, &opening, Views::Both).await?;
     let sales = state.sales(&opening, partition, at_least).await?;
     let course = state.once_at(partition, at_least, || state.histories.course(&opening, partition)).await?;
     let OpeningFunnel { funnel: [joined, admitted, entered, held, booked], refusals, minutes } = course.value;
@@ -132,7 +134,7 @@ async fn report(
     }
     json(&OpeningReport {
         total: &sales.value.total,
-        showings: &sales.value.showings,
+        showings: &sales.value.of(&only).showings,
         funnel: Funnel { joined, admitted, entered, held, booked },
         refusals,
         sell_through,

@@ -29,6 +29,7 @@ use crate::after::{After, Views};
 use crate::answer::json;
 use crate::cache::{Cached, Wanted};
 use crate::halls::read_bookings;
+use crate::only::{ByShowing, Only};
 use crate::state::{QueryState, away};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
@@ -36,7 +37,7 @@ pub(crate) fn routes() -> OpenApiRouter<QueryState> {
 }
 
 /// Seat and guest totals.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, ToSchema)]
 pub(crate) struct SalesTotal {
     #[serde(flatten)]
     figures: Figures,
@@ -45,7 +46,7 @@ pub(crate) struct SalesTotal {
 }
 
 /// A showing's sales.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Clone, Serialize, ToSchema)]
 pub(crate) struct ShowingSales {
     #[schema(value_type = String, example = "gangnam-1-1900")]
     showing: ShowingId,
@@ -67,6 +68,14 @@ pub(crate) struct Sales {
     as_of: AsOf,
 }
 
+impl Sales {
+    /// The same total, with some of the showings.
+    pub(crate) fn of(&self, only: &Only) -> Self {
+        let showings = self.showings.iter().filter(|sales| only.has(&sales.showing)).cloned().collect();
+        Self { total: self.total.clone(), showings, as_of: self.as_of.clone() }
+    }
+}
+
 /// Get seats, revenue and guests by showing and category, for staff.
 ///
 /// The data can be up to a second old, unless `after` requires newer data. `sold` and `revenue` match the analytics
@@ -76,6 +85,7 @@ pub(crate) struct Sales {
     security(("operator" = [])),
     params(
         ("opening" = String, Path),
+        ("only" = Option<String>, Query, description = "Up to 100 showing ids, separated by commas: list only these in `showings`"),
         ("after" = Option<String>, Query, description = "An `as_of` token: wait until the view reaches it")
     ),
     responses(
@@ -87,12 +97,12 @@ pub(crate) struct Sales {
 async fn sales(
     State(state): State<QueryState>,
     Path(opening): Path<OpeningId>,
-    Query(after): Query<After>,
+    Query(ByShowing { only, after }): Query<ByShowing>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     state.keys.caller(&headers)?.reading_operator(Some(&opening))?;
-    let (partition, at_least) = after.wait(&state, &opening, Views::Both).await?;
-    json(&state.sales(&opening, partition, at_least).await?.value)
+    let (partition, at_least) = After::new(after).wait(&state, &opening, Views::Both).await?;
+    json(&state.sales(&opening, partition, at_least).await?.value.of(&only))
 }
 
 impl QueryState {

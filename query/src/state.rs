@@ -93,6 +93,8 @@ pub struct Parts {
     pub(crate) notes: Cache<(), Notes>,
     pub(crate) statuses: Cache<(), Option<Status>>,
     pub(crate) documents: Cache<Document, Ready>,
+    /// By the version of the list.
+    pub(crate) showings: Cache<String, Ready>,
     pub(crate) seats: Cache<ShowingId, Option<Shown>>,
     pub(crate) reserved: Cache<PlanName, Reserved>,
     pub(crate) availability: Cache<(), Availability>,
@@ -141,6 +143,7 @@ impl QueryState {
             notes: Cache::default(),
             statuses: Cache::default(),
             documents: Cache::default(),
+            showings: Cache::default(),
             seats: Cache::default(),
             reserved: Cache::default(),
             availability: Cache::default(),

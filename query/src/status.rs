@@ -31,6 +31,9 @@ use crate::state::{QueryState, away};
 /// Who asks later adds so much at random, so that not all come at once.
 pub(crate) const POLL_JITTER: f64 = 0.25;
 
+/// A status with more showings is always compact.
+const MAX_LISTED: usize = 500;
+
 /// An opening's line, as the queue view has it.
 #[derive(Debug)]
 pub(crate) struct Line {
@@ -240,7 +243,7 @@ pub(crate) struct StatusDocument<'a> {
     /// The operator's message to all visitors.
     #[schema(required = true, example = json!(null))]
     message: Option<&'a str>,
-    /// Always empty in a compact status.
+    /// Empty in a compact status. The status of an opening with more than 500 showings is always compact.
     #[schema(value_type = Vec<ShowingDocument>)]
     showings: Listed<'a>,
     /// Only in a compact status: the version of the list of showings. When it changes, fetch `.../showings`.
@@ -367,7 +370,7 @@ impl Status {
 
     /// As it is sent: with the list of showings, or compact.
     pub(crate) fn ready(&self, compact: bool) -> Result<&Ready, Problem> {
-        if compact {
+        if compact || self.showings().is_some_and(|showings| showings.value.all.len() > MAX_LISTED) {
             return once(&self.compact, || Ready::weakly(&self.document(), &(self.content, "compact")));
         }
         once(&self.whole, || {

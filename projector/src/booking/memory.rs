@@ -200,6 +200,18 @@ impl BookingReader for MemoryBookings {
         })
     }
 
+    async fn counts_of(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        showings: &[ShowingId],
+    ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
+        self.store.brief(opening, partition, |brief| {
+            let found = showings.iter().filter_map(|showing| brief?.shown(showing));
+            found.map(|shown| (shown.showing.showing.clone(), shown.counts.told())).collect()
+        })
+    }
+
     async fn hold(
         &self,
         opening: &OpeningId,

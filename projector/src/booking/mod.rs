@@ -185,6 +185,14 @@ pub trait BookingReader: Send + Sync + 'static {
         partition: Partition,
     ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError>;
 
+    /// The same of some showings.
+    async fn counts_of(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        showings: &[ShowingId],
+    ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError>;
+
     /// A hold.
     async fn hold(
         &self,

@@ -188,6 +188,9 @@ pub(crate) async fn assert_counted(view: &dyn BookingReader, opening: &OpeningId
         by_showing.insert(showing, counts);
     }
     assert_eq!(view.counts(opening, PARTITION).await.unwrap().value, by_showing);
+    by_showing.pop_first();
+    let rest: Vec<_> = by_showing.keys().cloned().collect();
+    assert_eq!(view.counts_of(opening, PARTITION, &rest).await.unwrap().value, by_showing);
 }
 
 /// Fails with the first lines that differ.

@@ -113,7 +113,7 @@ pub(super) fn by_category(
 }
 
 /// Expected and actual attendance.
-#[derive(Debug, Default, Serialize, ToSchema)]
+#[derive(Debug, Clone, Default, Serialize, ToSchema)]
 pub(super) struct DoorFigures {
     /// Number of bookings, excluding cancelled ones.
     #[schema(example = 104)]

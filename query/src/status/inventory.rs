@@ -9,6 +9,7 @@ use usher_log::record::Offset;
 
 use crate::after::Views;
 use crate::halls::Halls;
+use crate::left::OnlyReserved;
 use crate::state::QueryState;
 
 /// Seat counts and showings.
@@ -17,6 +18,7 @@ pub(super) struct Inventory {
     /// None if this instance has never been able to read them.
     pub(super) halls: Option<Halls>,
     pub(super) sold_out: bool,
+    only_reserved: OnlyReserved,
     /// The queue's position at the last failed read. The booking view lags after
     /// an outage, so it counts as stale until it gets there.
     stale_until: Option<Offset>,
@@ -47,7 +49,7 @@ impl QueryState {
         let read = async {
             self.filled(partition, Views::Booking).await?;
             let halls = self.halls(opening, partition, queue, previous.halls.as_ref()).await?;
-            Ok((self.is_sold_out(opening, partition, policy, &halls).await?, halls))
+            Ok((self.is_sold_out(opening, partition, policy, &halls, &previous.only_reserved).await?, halls))
         };
         match self.breaker.guard(read).await {
             Ok((_, halls))
@@ -55,7 +57,9 @@ impl QueryState {
             {
                 previous
             }
-            Ok((sold_out, halls)) => Inventory { halls: Some(halls), sold_out, stale_until: None },
+            Ok((sold_out, halls)) => {
+                Inventory { halls: Some(halls), sold_out, stale_until: None, ..previous }
+            }
             Err(_) => Inventory { stale_until: Some(queue), ..previous },
         }
     }

@@ -6,7 +6,7 @@ use usher_events::event::*;
 use usher_events::ids::ShowingId;
 use usher_events::plan::Showing;
 
-use crate::calls::{Call, get};
+use crate::calls::{Call, OPERATOR, get};
 use crate::happenings::*;
 use crate::listener::Listener;
 use crate::world::{PREMIERE, World};
@@ -120,4 +120,50 @@ async fn a_join_reads_nothing_of_the_seats_and_a_hold_those_of_its_showing_alone
         count(&after) - count(&before)
     };
     assert_eq!([more("changes"), more("counts"), more("seats"), more("showings")], [1, 1, 0, 0]);
+}
+
+#[tokio::test]
+async fn a_status_lists_up_to_500_showings_and_is_compact_with_more() {
+    let mut premiere = scheduled();
+    let first = premiere.showings[0].clone();
+    let numbered = |nth| Showing { showing: ShowingId::new(&format!("s-{nth}")).unwrap(), ..first.clone() };
+    premiere.showings = (0..500).map(numbered).collect();
+    let world = World::after([premiere.into()]).await;
+    let count = |document: &Value| document["showings"].as_array().unwrap().len();
+    assert_eq!(count(&world.send(&get(PREMIERE)).await.expect(200)), 500);
+
+    let as_of = world.happen("premiere", [late_show()]).await;
+    let status = world.get_after(PREMIERE, &as_of).await;
+    let listed = world.get_after(&format!("{PREMIERE}/showings"), &as_of).await;
+    assert_eq!((count(&status), count(&listed)), (0, 501));
+    assert_eq!(status["showings_version"], listed["showings_version"]);
+    let (_, pushed) = begun(&world, &get(format!("{PREMIERE}/updates"))).await;
+    assert_eq!(count(&pushed), 0);
+}
+
+#[tokio::test]
+async fn only_narrows_the_showings_and_leaves_the_total() {
+    let world = World::after(holds(ANN)).await;
+    let read = async |path: &str| world.send(&get(format!("{PREMIERE}/{path}")).by(OPERATOR)).await;
+    for route in ["showings?", "showings?seats_left=true&", "sales?", "report?"] {
+        let all = read(route.trim_end_matches(['?', '&'])).await.expect(200);
+        let some = read(&format!("{route}only=matinee,unknown")).await.expect(200);
+        assert_eq!(some["showings"], json!([all["showings"][1]]), "{route}");
+        assert_eq!(some["total"], all["total"], "{route}");
+        assert_eq!(some["seats_left"]["matinee"], all["seats_left"]["matinee"], "{route}");
+        assert_eq!(some["seats_left"]["evening"], json!(null), "{route}");
+    }
+    read(&format!("sales?only={}", ["a"; 101].join(","))).await.problem(422, "invalid");
+}
+
+#[tokio::test]
+async fn the_seats_of_a_status_add_up_the_showings_that_changed_and_those_that_did_not() {
+    let world = World::after(holds(ANN)).await;
+    let before = world.send(&get(PREMIERE)).await.expect(200)["seats"].clone();
+    let as_of = world.happen("premiere", [released(ANN, hold_id(1), &["A1", "A2"])]).await;
+    let free = before["free"].as_u64().unwrap() + 2;
+    assert_eq!(
+        world.get_after(PREMIERE, &as_of).await["seats"],
+        json!({"free": free, "held": 0, "booked": 0})
+    );
 }

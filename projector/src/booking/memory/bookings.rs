@@ -1,7 +1,7 @@
 //! One opening's bookings in memory.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::HallChanged;
@@ -26,12 +26,23 @@ pub(crate) struct Brief {
     pub(super) showings: Vec<Shown>,
     /// Its plans, each by the key of its house.
     plans: BTreeMap<PlanName, Hash>,
+    /// Where each showing is in the list. Built on first use.
+    #[serde(skip)]
+    index: OnceLock<HashMap<ShowingId, usize>>,
 }
 
 impl Brief {
+    fn find(&self, showing: &ShowingId) -> Option<usize> {
+        let index = || self.showings.iter().map(|shown| shown.showing.showing.clone()).zip(0..).collect();
+        self.index.get_or_init(index).get(showing).copied()
+    }
+
+    pub(super) fn shown(&self, showing: &ShowingId) -> Option<&Shown> {
+        self.showings.get(self.find(showing)?)
+    }
+
     pub(super) fn plan_of(&self, showing: &ShowingId) -> Option<PlanName> {
-        let shown = self.showings.iter().find(|shown| shown.showing.showing == *showing)?;
-        Some(shown.showing.plan.clone())
+        Some(self.shown(showing)?.showing.plan.clone())
     }
 }
 
@@ -158,9 +169,8 @@ impl Bookings {
             }
             Change::Showing(showing) => self.add_showing(showing),
             Change::ShowingIs(showing) => {
-                let mut all = self.brief.showings.iter_mut();
-                if let Some(shown) = all.find(|shown| shown.showing.showing == showing.showing) {
-                    shown.showing = showing;
+                if let Some(at) = self.brief.find(&showing.showing) {
+                    self.brief.showings[at].showing = showing;
                 }
             }
             Change::Hall(changed) => self.change_hall(changed),
@@ -204,15 +214,16 @@ impl Bookings {
 
     fn add_showing(&mut self, showing: Showing) {
         let Some(house) = self.houses.get(&showing.plan) else { return };
+        if let Some(index) = self.brief.index.get_mut() {
+            index.insert(showing.showing.clone(), self.seats.len());
+        }
         self.brief.showings.push(Shown { showing, counts: house.hall.counts() });
         self.seats.push(Arc::default());
     }
 
     fn change_hall(&mut self, HallChanged { showing, fresh, .. }: HallChanged) {
-        let mut all = self.brief.showings.iter_mut().zip(&mut self.seats);
-        let Some((shown, seats)) = all.find(|(shown, _)| shown.showing.showing == showing.showing) else {
-            return;
-        };
+        let Some(at) = self.brief.find(&showing.showing) else { return };
+        let (shown, seats) = (&mut self.brief.showings[at], &mut self.seats[at]);
         let Some(new) = self.houses.get(&showing.plan) else { return };
         let former = std::mem::replace(&mut shown.showing, showing);
         let old = self.houses.get(&former.plan).filter(|_| !fresh);
@@ -233,8 +244,8 @@ impl Bookings {
         step: SeatStep,
         bumped: &mut Vec<ShowingId>,
     ) {
-        let mut all = self.brief.showings.iter_mut().zip(&mut self.seats);
-        let Some((shown, known)) = all.find(|(shown, _)| shown.showing.showing == *showing) else { return };
+        let Some(at) = self.brief.find(showing) else { return };
+        let (shown, known) = (&mut self.brief.showings[at], &mut self.seats[at]);
         let Some(house) = self.houses.get(&shown.showing.plan) else { return };
         let known = Arc::make_mut(known);
         if !bumped.contains(showing) {
@@ -252,8 +263,7 @@ impl Bookings {
 
     /// A showing's seats, and the hall that they are in.
     pub(super) fn showing(&self, showing: &ShowingId) -> Option<(&Seats, &Hall)> {
-        let mut all = self.brief.showings.iter().zip(&self.seats);
-        let (shown, seats) = all.find(|(shown, _)| shown.showing.showing == *showing)?;
-        Some((seats, &self.houses.get(&shown.showing.plan)?.hall))
+        let at = self.brief.find(showing)?;
+        Some((&self.seats[at], &self.houses.get(&self.brief.showings[at].showing.plan)?.hall))
     }
 }

@@ -121,9 +121,10 @@ pub(super) fn changed(row: &PgRow) -> Result<Vec<SeatView>, sqlx::Error> {
     seats.iter().zip(states).zip(versions).map(view).collect()
 }
 
-fn counts(row: &PgRow) -> Result<SeatCounts, sqlx::Error> {
+fn counts(row: &PgRow) -> Result<(ShowingId, SeatCounts), sqlx::Error> {
     let count = |column| row.try_get(column).map(unsigned);
-    Ok(Counts([count("free")?, count("held")?, count("booked")?, count("blocked")?]).told())
+    let counts = Counts([count("free")?, count("held")?, count("booked")?, count("blocked")?]);
+    Ok((id(ShowingId::new(row.try_get("showing")?))?, counts.told()))
 }
 
 #[async_trait]
@@ -242,10 +243,24 @@ impl BookingReader for PostgresBookings {
             "SELECT true AS found, showing, free, held, booked, blocked FROM showings WHERE opening = $2"
         );
         let rows = self.rows(query.bind(partition.cast_signed()).bind(opening.as_str())).await?;
-        decoded(rows, |rows| {
-            let counted = |row: &PgRow| Ok((id(ShowingId::new(row.try_get("showing")?))?, counts(row)?));
-            rows.iter().map(counted).collect()
-        })
+        decoded(rows, |rows| rows.iter().map(counts).collect())
+    }
+
+    async fn counts_of(
+        &self,
+        opening: &OpeningId,
+        partition: Partition,
+        showings: &[ShowingId],
+    ) -> Result<AsOf<BTreeMap<ShowingId, SeatCounts>>, ViewError> {
+        // The limit makes Postgres look up each showing, even while it has no statistics of a new opening.
+        let query = with_checkpoint!(
+            "SELECT true AS found, counted.* FROM UNNEST($3::text[]) AS asked (id), LATERAL (
+                 SELECT showing, free, held, booked, blocked FROM showings WHERE opening = $2 AND showing = id LIMIT 1
+             ) AS counted"
+        );
+        let showings: Vec<&str> = showings.iter().map(ShowingId::as_str).collect();
+        let query = query.bind(partition.cast_signed()).bind(opening.as_str()).bind(showings);
+        decoded(self.rows(query).await?, |rows| rows.iter().map(counts).collect())
     }
 
     async fn hold(

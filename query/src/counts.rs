@@ -1,0 +1,49 @@
+//! The seat counts of an opening's showings. Each hold changes them, so an update only copies
+//! one flat array and touches the showings that changed.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
+
+use usher_events::ids::ShowingId;
+use usher_events::states::SeatState;
+use usher_projector::booking::SeatCounts;
+
+/// Seats by state, in the order of [`SeatState::ALL`].
+type ByState = [u64; 4];
+
+#[derive(Debug, Clone)]
+pub(crate) struct Counts {
+    index: Arc<HashMap<ShowingId, usize>>,
+    showings: Vec<ByState>,
+    total: ByState,
+}
+
+impl Counts {
+    pub(crate) fn new(all: &BTreeMap<ShowingId, SeatCounts>) -> Self {
+        let index = Arc::new(all.keys().cloned().zip(0..).collect());
+        Self { index, showings: vec![ByState::default(); all.len()], total: ByState::default() }.with(all)
+    }
+
+    /// The same with newer counts of some showings.
+    pub(crate) fn with(mut self, changed: &BTreeMap<ShowingId, SeatCounts>) -> Self {
+        for (showing, counts) in changed {
+            let Some(at) = self.index.get(showing) else { continue };
+            for state in SeatState::ALL {
+                let now = counts.get(&state).copied().unwrap_or(0);
+                let before = std::mem::replace(&mut self.showings[*at][state as usize], now);
+                self.total[state as usize] = self.total[state as usize] - before + now;
+            }
+        }
+        self
+    }
+
+    /// How many seats are in `state`, over all showings.
+    pub(crate) fn total(&self, state: SeatState) -> u64 {
+        self.total[state as usize]
+    }
+
+    /// How many seats of a showing are free.
+    pub(crate) fn free_in(&self, showing: &ShowingId) -> u64 {
+        self.index.get(showing).map_or(0, |at| self.showings[*at][SeatState::Free as usize])
+    }
+}

@@ -1,0 +1,45 @@
+//! The query parameter `only`, with which a page reads the showings that it displays.
+
+use std::collections::BTreeSet;
+
+use serde::Deserialize;
+use usher_events::ids::ShowingId;
+use usher_http::as_of::AsOf;
+
+const MAX_SHOWINGS: usize = 100;
+
+/// Showing ids, separated by commas. By default, all showings.
+#[derive(Debug, Default, Deserialize)]
+#[serde(try_from = "String")]
+pub(crate) struct Only(Option<BTreeSet<ShowingId>>);
+
+impl Only {
+    pub(crate) fn is_all(&self) -> bool {
+        self.0.is_none()
+    }
+
+    pub(crate) fn has(&self, showing: &ShowingId) -> bool {
+        self.0.as_ref().is_none_or(|ids| ids.contains(showing))
+    }
+}
+
+impl TryFrom<String> for Only {
+    type Error = String;
+
+    fn try_from(ids: String) -> Result<Self, String> {
+        if ids.split(',').count() > MAX_SHOWINGS {
+            return Err(format!("expected at most {MAX_SHOWINGS} showing ids; omit `only` to get all"));
+        }
+        let ids = ids.split(',').map(|id| ShowingId::new(id).map_err(|error| error.to_string()));
+        Ok(Self(Some(ids.collect::<Result<_, _>>()?)))
+    }
+}
+
+/// The query parameters of routes with figures by showing.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ByShowing {
+    #[serde(default)]
+    pub(crate) only: Only,
+    pub(crate) after: Option<AsOf>,
+}
