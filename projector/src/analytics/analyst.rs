@@ -86,6 +86,8 @@ pub async fn let_analyst_in(pool: &PgPool, name: &str) -> Result<Writes, Analyst
         format!("ALTER ROLE {name} SET statement_timeout = '30s'"),
         format!("ALTER ROLE {name} SET idle_in_transaction_session_timeout = '60s'"),
         format!("ALTER ROLE {name} SET default_transaction_read_only = on"),
+        // Compiling the large plans of these views takes several times as long as running them.
+        format!("ALTER ROLE {name} SET jit = off"),
         format!("ALTER ROLE {name} SET search_path = analytics"),
         format!("GRANT USAGE ON SCHEMA analytics TO {name}"),
         format!("GRANT SELECT ON {} TO {name}", views.join(", ")),
