@@ -7,6 +7,7 @@ import { show, titlesOf } from "./edits.js";
 import { form, html, redraw } from "./markup.js";
 import { reasonField } from "./question.js";
 import { moment, say, showingName, sums } from "./say.js";
+import { onlyListed } from "./showing-search.js";
 
 /** @type {import("./screens.js").Mount} */
 export async function mount(section, shell) {
@@ -50,7 +51,7 @@ export async function mount(section, shell) {
   }
 
   async function send() {
-    const patch = await kind.patch(stakeBy(await shell.fresh("/sales")));
+    const patch = await kind.patch(stakeBy(await shell.fresh("/sales", onlyListed(shell))));
     if (!patch) return;
     if (Object.keys(patch).length === 0) return shell.tell(say("Nothing was changed.", "변경된 내용이 없습니다."), true);
     const patches = [...kind.others?.() ?? [], /** @type {const} */ ([id, patch])];

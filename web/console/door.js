@@ -12,6 +12,7 @@ import { small } from "./hall-drawing.js";
 import { loggedField } from "./logged-field.js";
 import { button, form, html, redraw, story } from "./markup.js";
 import { clock, number, say, second } from "./say.js";
+import { listed, searchField } from "./showing-search.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 /** @typedef {import("./door-book.js").Verdict} Verdict */
@@ -169,13 +170,14 @@ export async function mount(section, shell) {
   /** @param {string} text Typed or scanned */
   const check = (text) => inTurn(() => book.check(text.includes(".") ? { code: codeIn(text.trim()) } : { reference: text.trim() }, doorName()));
   const camera = cameraOf(check);
+  const options = () => listed(shell, showing.showing).map((one) => html("option", { value: one.showing, selected: one.showing === showing.showing }, nameOf(one)));
   const choice = html("select", { "aria-label": say("Showing", "회차"), onchange: (/** @type {any} */ { target }) => shell.go("door", { showing: target.value }) },
-    shell.showings.map((one) => html("option", { value: one.showing, selected: one.showing === showing.showing }, nameOf(one))));
+    options());
   const fragile = html("p", { class: "soft fragile" }, say("Do not reload this page while there is no network.", "연결이 없을 때는 새로고침하지 마세요."));
   const foot = html("div", { class: "foot" }, net, fragile, wrong, loggedField(say("This door", "이 출입문"), door),
     html("p", { class: "acts" }, say("List to print:", "인쇄용 명단:"), doorListLinks(shell, showing.showing)), latest);
   section.append(
-    html("header", {}, html("h2", { class: "unseen" }, say("Door", "입장 확인")), choice, count), camera.node, result,
+    html("header", {}, html("h2", { class: "unseen" }, say("Door", "입장 확인")), searchField(shell, () => choice.replaceChildren(...options())), choice, count), camera.node, result,
     form({ class: "typed" }, () => { void check(typed.value); typed.value = ""; },
       html("label", { for: "reference" }, say("No code? Type the reference", "코드가 안 읽히면 예매 번호")), typed, html("button", { class: "main" }, say("Check", "확인"))),
     foot, arrived,

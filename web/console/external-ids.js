@@ -21,18 +21,20 @@ async function allOpenings(desk) {
     all.push(...openings);
     cursor = next;
   } while (cursor);
+  // A status with very many showings does not list them.
+  for (const one of all.filter(({ showings_version: version }) => version)) one.showings = (await desk.read(`/v1/openings/${one.opening}/showings`)).showings;
   return all;
 }
 
 /** A warning for each duplicate. @param {string} own The opening of `showings` @param {Showing[]} showings New or changed @param {Opening[]} published */
 export function duplicatesIn(own, showings, published) {
-  const ids = showings.flatMap(({ external_id: id }) => id ?? []);
-  const repeated = new Set(ids.filter((id, at) => ids.indexOf(id) < at));
-  const isReplaced = (/** @type {string} */ opening, /** @type {string} */ id) => opening === own && showings.some(({ showing }) => showing === id);
+  const [ids, repeated, replaced] = [new Set(), new Set(), new Set(showings.map(({ showing }) => showing))];
+  for (const id of showings.flatMap(({ external_id: external }) => external ?? [])) (ids.has(id) ? repeated : ids).add(id);
+  const isReplaced = (/** @type {string} */ opening, /** @type {string} */ id) => opening === own && replaced.has(id);
   return [
     ...[...repeated].map((id) => say(`Several of these showings have the id ${id}.`, `여러 회차가 같은 ID를 씁니다: ${id}.`)),
     ...published.flatMap((other) => other.showings
-      .filter(({ showing, external_id: id, cancelled }) => id && ids.includes(id) && !cancelled && !isReplaced(other.opening, showing))
+      .filter(({ showing, external_id: id, cancelled }) => id && ids.has(id) && !cancelled && !isReplaced(other.opening, showing))
       .map((showing) => {
         const where = `“${titled(other)}” (${other.opening}): ${titled(showing)}, ${moment(showing.starts_at, showing.time_zone)}`;
         return say(`The id ${showing.external_id} is already used in ${where}.`, `이미 쓰이는 회차 ID입니다(${showing.external_id}). ${where}.`);

@@ -8,6 +8,7 @@ import { codeIn, readCode } from "./door-code.js";
 import { kindOf } from "./problems.js";
 import { moment, placeNames, say, showingName, when } from "./say.js";
 import { seatsCalled } from "./seat-search.js";
+import { hasMany, listed as listedShowings } from "./showing-search.js";
 
 /**
  * @typedef {import("./shell.js").Shell} Shell
@@ -64,14 +65,17 @@ async function ofSeat(shell, showing, seat) {
   return [...(booking ? [matchOf(booking, where)] : []), ...earlier];
 }
 
-/** "G7" in every showing, "Hongdae G7" in those whose title has the words before the seat.
+/** "G7" in every showing, "Hongdae G7" in those whose title or venue has the words before the seat.
+ * Each showing costs requests, so of thousands only the next ones that match are searched.
  * @param {Shell} shell @param {string} text */
 async function bySeat(shell, text) {
   const words = text.split(/[\s,]+/);
   const found = [];
-  for (const showing of shell.showings) {
+  const before = words.map((_, at) => words.slice(0, at).join(" ")).reverse();
+  const candidates = hasMany(shell) ? before.map((some) => listedShowings(shell, null, some)).find(({ length }) => length > 0) ?? [] : shell.showings;
+  for (const showing of candidates) {
     if (found.length >= MOST) break;
-    const title = [showing.showing, showing.title, ...Object.values(showing.titles ?? {})].join(" ").toLowerCase();
+    const title = [showing.showing, showing.title, showing.venue, ...Object.values(showing.titles ?? {})].join(" ").toLowerCase();
     const hall = await shell.hall(showing.plan);
     const seats = words.flatMap((_, at) => (words.slice(0, at).every((word) => title.includes(word.toLowerCase()))
       ? seatsCalled(hall, words.slice(at).join(" ")) : []));

@@ -10,6 +10,7 @@ import { moment, number, say, showingName, sums } from "./say.js";
 import { moving } from "./seat-move.js";
 import { seatPanel } from "./seat-panel.js";
 import { seatsListed } from "./seat-search.js";
+import { listed, searchField } from "./showing-search.js";
 import { draw } from "../seats/element.js";
 
 /**
@@ -20,7 +21,7 @@ import { draw } from "../seats/element.js";
 /** @param {Shell} shell @param {string} current */
 function showings(shell, current) {
   const left = new Map(shell.watch.sales?.showings.map(({ showing, free }) => [showing, number(free) + say(" left", "석")]));
-  return shell.showings.map((one) => html("li", {},
+  return listed(shell, current).map((one) => html("li", {},
     html("a", { href: shell.link("hall", { showing: one.showing }), "aria-current": one.showing === current },
       html("b", {}, showingName(one)), html("small", {}, moment(one.starts_at, one.time_zone)),
       html("span", {}, one.cancelled ? say("cancelled", "취소됨") : left.get(one.showing)))));
@@ -65,7 +66,7 @@ class HallScreen {
     const { shell, showing, hall } = this;
     const typed = html("input", { name: "seats", required: true, size: 11, placeholder: hall.seats[0].label, autocomplete: "off", spellcheck: "false" });
     section.append(
-      html("div", { class: "showings" }, html("h2", {}, say("Showings", "회차")), this.#list,
+      html("div", { class: "showings" }, html("h2", {}, say("Showings", "회차")), searchField(shell), this.#list,
         shell.may("manage") && html("p", {},
           html("a", { href: shell.link("change", { showing }) }, say("Change prices, postpone, cancel…", "가격·회차 변경, 연기, 취소…"))),
         html("h2", {}, say("Left by category", "등급별 잔여석")), this.#categories,
@@ -176,7 +177,7 @@ class HallScreen {
 
 /** @type {import("./screens.js").Mount} */
 export async function mount(section, shell) {
-  const showing = shell.showings.find((one) => one.showing === shell.asked.get("showing")) ?? shell.showings[0];
+  const showing = shell.showings.find((one) => one.showing === shell.asked.get("showing")) ?? listed(shell)[0] ?? shell.showings[0];
   if (!showing) return section.append(html("h2", {}, say("This opening has no showing yet.", "아직 회차가 없습니다.")));
   const live = new LiveSeats(shell, showing.showing);
   const [plan] = await Promise.all([shell.plan(showing.plan), live.read()]);

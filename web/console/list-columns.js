@@ -4,6 +4,7 @@
 import { HOUSE, arrivalOf, awaitedUntil, markPaidBack, referenceOf, releaseUnpaid } from "./booking-deeds.js";
 import { button, html } from "./markup.js";
 import { moment, number, placeNames, say, showingName, sums } from "./say.js";
+import { listed } from "./showing-search.js";
 
 /**
  * @typedef {{name: string, label: string, choices?: Record<string, string>}} Filter
@@ -35,19 +36,25 @@ const words = () => /** @type {Record<string, Record<string, string>>} */ ({
   },
 });
 
+/** @param {import("./shell.js").Showing} showing */
+const nameOf = (showing) => `${showingName(showing)}, ${moment(showing.starts_at, showing.time_zone)}`;
+
+/** @param {import("./shell.js").Shell} shell @param {string} [chosen] */
+export const showingChoices = (shell, chosen) => Object.fromEntries(listed(shell, chosen).map((one) => [one.showing, nameOf(one)]));
+
 /** @param {import("./shell.js").Shell} shell @returns {Record<string, List>} */
 export function listsOf(shell) {
   const named = words();
-  const showings = Object.fromEntries(shell.showings.map((one) => [one.showing, `${showingName(one)}, ${moment(one.starts_at, one.time_zone)}`]));
+  const showingOf = (/** @type {string} */ id) => shell.showings.filter(({ showing }) => showing === id).map(nameOf)[0] ?? id;
   const found = (/** @type {string} */ q, text = q) => q && html("a", { href: shell.link("find", { q }) }, text);
   const when = (/** @type {string | null} */ at) => (at ? moment(at, shell.zone) : "");
   const [state, payment, reference, door] = [say("State", "상태"), say("Payment", "결제"), say("Reference", "예매 번호"), say("At the door", "입장")];
-  const byShowing = { name: "showing", label: say("Showing", "회차"), choices: showings };
+  const byShowing = { name: "showing", label: say("Showing", "회차"), choices: showingChoices(shell) };
   const byPayment = { name: "payment_reference", label: payment };
   const byState = (/** @type {Record<string, string>} */ choices) => ({ name: "state", label: state, choices });
   /** @type {Column[]} */
   const [showing, seats, amount, visitor] = [
-    [byShowing.label, (row) => showings[row.showing] ?? row.showing, "wider"],
+    [byShowing.label, (row) => showingOf(row.showing), "wider"],
     [say("Seats", "좌석"), (row) => [placeNames(row.places), row.types && html("small", {}, ` (${row.types})`)]],
     [say("Amount", "금액"), (row) => sums([row.amount]), "n"],
     [say("Visitor", "방문자"), ({ ticket }) => (ticket === HOUSE ? say("the house", "극장") : found(ticket, ticket.slice(0, 12)))],

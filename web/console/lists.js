@@ -3,9 +3,10 @@
 
 import { doorList, doorListLinks } from "./door-list.js";
 import { typeCounts } from "./fares.js";
-import { listsOf } from "./list-columns.js";
+import { listsOf, showingChoices } from "./list-columns.js";
 import { button, field, form, html, redraw, table } from "./markup.js";
 import { counted, moment, number, say, showingName, sums } from "./say.js";
+import { listed, onlyListed, searchField } from "./showing-search.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 /** @typedef {import("./list-columns.js").List} List */
@@ -25,7 +26,7 @@ async function summary(shell, name, total, isWhole) {
     return say(`${counted(due, "refund", "")} due${sum}`, `환불 대상 ${number(due)}건${sum}`);
   }
   if (isWhole && name === "bookings") {
-    const { bookings, booked, revenue, house_value: house } = (await shell.fresh("/sales")).total;
+    const { bookings, booked, revenue, house_value: house } = (await shell.fresh("/sales", onlyListed(shell))).total;
     const parts = [say("", "예매 ") + counted(bookings, "booking", "건"), counted(booked, "seat", "석"), sums([...revenue, ...house])];
     return parts.filter(Boolean).join(", ");
   }
@@ -39,10 +40,17 @@ const tableOf = ({ columns }, rows) => html("table", { class: "rows" },
 
 /** @param {HTMLElement} section @param {HTMLElement} heading @param {Shell} shell @param {string} name @param {List} list */
 function mountList(section, heading, shell, name, list) {
+  /** @param {Record<string, string>} choices */
+  const optionsOf = (choices) => Object.entries({ "": say("all", "모두"), ...choices }).map(([value, text]) => html("option", { value }, text));
   const controls = list.filters.map(({ name: filter, choices }) => {
-    const options = choices && Object.entries({ "": say("all", "모두"), ...choices }).map(([value, text]) => html("option", { value }, text));
-    const control = options ? html("select", { name: filter }, options) : html("input", { name: filter, type: "search", size: 10 });
+    const control = choices ? html("select", { name: filter }, optionsOf(choices)) : html("input", { name: filter, type: "search", size: 10 });
     return Object.assign(/** @type {HTMLInputElement} */ (control), { value: shell.asked.get(filter) ?? "" });
+  });
+  const byShowing = controls.find((control) => control.name === "showing");
+  const search = byShowing && searchField(shell, () => {
+    const { value } = byShowing;
+    byShowing.replaceChildren(...optionsOf(showingChoices(shell, value)));
+    byShowing.value = value;
   });
   const chosen = () => Object.fromEntries(controls.map((control) => [control.name, control.value.trim()]).filter(([, value]) => value));
   const rows = html("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": list.title });
@@ -86,7 +94,7 @@ function mountList(section, heading, shell, name, list) {
     shell.tell("");
     return shell.save(`/${name}`, { ...view.filters, format, ...(format === "csv" && decimal()) }, `${shell.opening}-${name}.${format}`);
   }, { name: format });
-  section.append(form({ class: "filters", onchange: narrow }, () => {},
+  section.append(search ?? "", form({ class: "filters", onchange: narrow }, () => {},
     list.filters.map(({ label }, i) => field(label, controls[i])),
     html("p", { class: "export acts" }, saving("xlsx", say("Download for Excel", "엑셀 파일 받기")), saving("csv", say("Download CSV", "CSV 받기")))), rows, pages);
   return { refresh };
@@ -100,9 +108,12 @@ async function mountDoors(section, heading, shell) {
     return section.append(...await doorList(shell, showing, shell.asked.get("by") !== "reference"));
   }
   redraw(heading, say("A list for the door of each showing", "회차별 입장 명단"));
-  const rows = shell.showings.filter(({ cancelled }) => !cancelled)
+  const rows = () => listed(shell).filter(({ cancelled }) => !cancelled)
     .map((one) => [showingName(one), moment(one.starts_at, one.time_zone), html("span", { class: "acts" }, doorListLinks(shell, one.showing))]);
-  section.append(table(say("Door lists", "입장 명단"), [say("Showing", "회차"), say("Starts", "시작"), say("Print", "인쇄")], rows));
+  const place = html("div");
+  const show = () => redraw(place, table(say("Door lists", "입장 명단"), [say("Showing", "회차"), say("Starts", "시작"), say("Print", "인쇄")], rows()));
+  section.append(searchField(shell, show), place);
+  show();
 }
 
 /** @param {HTMLElement} section @param {Shell} shell */

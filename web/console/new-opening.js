@@ -14,6 +14,7 @@ import { discard, keep, kept } from "./kept.js";
 import { hasShop, pageOf, showFansLink } from "./links.js";
 import { button, field, form, html, redraw, story } from "./markup.js";
 import { phaseText } from "./phases.js";
+import { Incomplete, publishOpening } from "./publishing.js";
 import { ask } from "./question.js";
 import { counted, moment, say, sums, titled } from "./say.js";
 import { instant } from "./venue-time.js";
@@ -28,9 +29,13 @@ const DRAFTS = "draft/";
 /** The steps whose changes a rehearsal before them says nothing about. */
 const PLAYED = ["hall", "prices", "rules"];
 
-/** @param {Shell} shell @param {string} opening @param {unknown} body @param {Draft} [draft] */
+/** @param {Shell} shell @param {string} opening @param {import("./publishing.js").Body} body @param {Draft} [draft] */
 async function schedule(shell, opening, body, draft) {
-  const answer = await shell.desk.command("PUT", `/v1/openings/${encodeURIComponent(opening)}`, body);
+  const answer = await publishOpening(shell, opening, body).catch((fault) => {
+    if (!(fault instanceof Incomplete)) throw fault;
+    shell.tell(fault.message, true);
+  });
+  if (!answer) return;
   if (draft) await discard(DRAFTS + draft.key);
   shell.saw(opening, answer.as_of);
   await shell.go("tonight", { opening });
@@ -40,16 +45,19 @@ async function schedule(shell, opening, body, draft) {
 /** For what the steps do not ask, such as titles in more languages. @param {Shell} shell */
 function asJson(shell) {
   const [id, text] = [html("input", { name: "opening", required: true }), html("textarea", { name: "body", required: true, rows: 8, spellcheck: "false" })];
-  const send = () => {
+  const file = html("input", { name: "body-file", type: "file", accept: ".json", onchange: () => { text.required = !file.files?.length; } });
+  const send = async () => {
+    const json = await file.files?.[0]?.text() ?? text.value;
     try {
-      return schedule(shell, id.value.trim(), JSON.parse(text.value));
+      return schedule(shell, id.value.trim(), JSON.parse(json));
     } catch (fault) {
       return shell.tell(say("This is no JSON: ", "올바른 JSON이 아닙니다: ") + /** @type {Error} */ (fault).message, true);
     }
   };
   return html("details", { class: "json" }, html("summary", {}, say("For engineers: a whole opening as JSON", "개발자용: JSON으로 만들기")),
     form({ class: "fields" }, send, field(say("Id, never used before", "ID (한 번도 쓰지 않은 것)"), id),
-      field(say("Title, times, rules, halls and showings", "제목, 시간, 규칙, 좌석 배치도, 회차"), text, "wide"), html("button", {}, say("Publish", "공개"))));
+      field(say("Title, times, rules, halls and showings", "제목, 시간, 규칙, 좌석 배치도, 회차"), text, "wide"),
+      field(say("Or a JSON file", "또는 JSON 파일"), file), html("button", {}, say("Publish", "공개"))));
 }
 
 /** @param {Work} work */

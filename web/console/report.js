@@ -5,14 +5,15 @@ import { curve } from "./chart.js";
 import { allBookings } from "./door-list.js";
 import { extractPanel } from "./extract.js";
 import { small } from "./hall-drawing.js";
-import { button, html, table } from "./markup.js";
+import { button, html, redraw, table } from "./markup.js";
 import { counted, moment, number, say, sums, titled, when } from "./say.js";
+import { listed, searchField } from "./showing-search.js";
 import { byVenue } from "./venue-groups.js";
 import { draw } from "../seats/element.js";
 
 /**
  * @typedef {import("./shell.js").Shell} Shell
- * @typedef {{venue: string, rows: any[]}[]} Venues `venue` is empty if no showing has one.
+ * @typedef {{venue: string, rows: any[], listed: any[]}[]} Venues `venue` is empty if no showing has one. Only `listed` rows get their own lines.
  */
 
 const MINUTE_MS = 60_000;
@@ -66,8 +67,8 @@ function funnel({ funnel: { joined, admitted, entered, held, booked }, total }) 
 /** A line for each category, as a stadium has more of them than a page has columns. @param {any} report @param {Venues} venues @param {(id: string) => string} name */
 function revenue({ total }, venues, name) {
   const figures = (/** @type {number} */ seats, /** @type {any[]} */ prices) => [number(seats), sums(prices)].map((text) => html("td", { class: "n" }, text));
-  const rows = venues.flatMap(({ venue, rows: showings }) => {
-    const lines = showings.flatMap(({ showing, categories }) =>
+  const rows = venues.flatMap(({ venue, rows: showings, listed: some }) => {
+    const lines = some.flatMap(({ showing, categories }) =>
       categories.map((/** @type {any} */ one, /** @type {number} */ at) => [at === 0 && name(showing), one.category, ...figures(one.sold, one.revenue)]));
     const all = showings.flatMap(({ categories }) => categories);
     const subtotal = figures(all.reduce((sum, { sold }) => sum + sold, 0), all.flatMap((one) => one.revenue));
@@ -98,7 +99,7 @@ function shares({ sell_through: told }, venues, name, { zone }) {
     const notes = [`${Math.floor(last)} %`, half && say(`half at ${half}`, `절반 ${half}`), all && say(`all at ${all}`, `매진 ${all}`)];
     return html("li", {}, html("b", {}, name(showing.showing)), html("small", {}, notes.filter(Boolean).join(", ")), drawing);
   };
-  const lines = venues.flatMap(({ venue, rows }) => [venue && rows.some(onSale) && html("li", {}, html("h4", {}, venue)), ...rows.filter(onSale).map(line)]);
+  const lines = venues.flatMap(({ venue, listed: rows }) => [venue && rows.some(onSale) && html("li", {}, html("h4", {}, venue)), ...rows.filter(onSale).map(line)]);
   return html("ul", { class: "shares" }, lines, html("li", {}, [from, to].map((at) => html("small", {}, when(at, zone)))));
 }
 
@@ -124,11 +125,19 @@ export async function mount(section, shell) {
   };
   const venues = byVenue(report.showings, shell.showings, document.documentElement.lang)
     .map(({ venue, rows }, _, { length }) => ({ venue: venue || (length > 1 ? say("Other venues", "기타 장소") : ""), rows }));
+  const [money, through] = [html("div"), html("div")];
+  const show = () => {
+    const ids = new Set(listed(shell).map(({ showing }) => showing));
+    const narrowed = venues.map((one) => ({ ...one, listed: one.rows.filter(({ showing }) => ids.has(showing)) }));
+    redraw(money, revenue(report, narrowed, name));
+    redraw(through, shares(report, narrowed, name, shell));
+  };
+  show();
   const fullest = showings.get(/** @type {any[]} */ (report.showings).toSorted((a, b) => b.booked - a.booked)[0]?.showing);
   const [sold, all, bookings] = [number(total.booked), number(onSale(total)), counted(total.bookings, "booking", "건")];
   const [opens, now] = [shell.status.opens_at, shell.now()].map((at) => moment(at, shell.zone));
   const took = [say(bookings, `예매 ${bookings}`), sums([...total.revenue, ...total.house_value])].filter(Boolean).join(", ");
-  const part = (/** @type {string} */ look, /** @type {string} */ title, /** @type {Node} */ content) => html("div", { class: look }, html("h3", {}, title), content);
+  const part = (/** @type {string} */ look, /** @type {string} */ title, /** @type {(Node | string)[]} */ ...content) => html("div", { class: look }, html("h3", {}, title), content);
   section.append(
     html("header", {},
       html("h2", {}, total.booked > 0 && sold === all ? say(`Sold out: ${sold} seats`, `${sold}석 매진`) : say(`${sold} of ${all} seats sold`, `${all}석 중 ${sold}석 판매`)),
@@ -137,8 +146,8 @@ export async function mount(section, shell) {
       html("p", { class: "acts" }, button(say("Print", "인쇄"), () => print()))),
     fullest ? await wentFirst(shell, fullest) : "",
     part("funnel", say("Who came, and who bought", "온 사람과 산 사람"), funnel(report)),
-    part("money", say("Revenue", "매출"), revenue(report, venues, name)),
-    part("through", say("How fast it sold", "얼마나 빨리 팔렸나"), shares(report, venues, name, shell)),
+    part("money", say("Revenue", "매출"), searchField(shell, show), money),
+    part("through", say("How fast it sold", "얼마나 빨리 팔렸나"), through),
     part("refusals", say("What people were refused", "무엇이 안 됐나"), refusals.length > 0
       ? bars(refusals.map((/** @type {any} */ { reason, count }) => [refusal(reason), count]))
       : html("p", { class: "soft" }, say("Nothing so far. It is counted once a minute.", "아직 없습니다. 1분마다 집계합니다."))),

@@ -40,6 +40,8 @@ export class Shell {
   opening = "";
   /** @type {Showing[]} */
   showings = [];
+  /** Narrows the showings of an opening that has many. */
+  search = "";
   /** Why the next command is given, where it has no reason of its own. */
   reason = "";
   watch = new Watch(this);
@@ -129,7 +131,7 @@ export class Shell {
     if (opening === this.opening) return;
     const kept = doorShift.read();
     [this.#status, this.showings] = kept?.status?.opening === opening ? [kept.status, kept.showings] : [null, []];
-    [this.opening, this.reason, this.#plans, this.watch] = [opening, "", new Map(), new Watch(this)];
+    [this.opening, this.reason, this.search, this.#plans, this.watch] = [opening, "", "", new Map(), new Watch(this)];
     history.replaceState(null, "", this.link(this.screen, { ...Object.fromEntries(this.asked), opening }));
   }
 
@@ -165,7 +167,7 @@ export class Shell {
       const isKnown = status.showings_version === this.#status?.showings_version;
       const { showings } = isKnown ? this : await this.read("/showings", { after: status.as_of });
       if (watch !== this.watch) return;
-      this.showings = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
+      if (!isKnown) this.showings = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
       this.#status = status;
       if (doorShift.read()) doorShift.keep({ ...doorShift.read(), status, showings: this.showings });
       if (this.may("see") && this.screen !== "door") await watch.look(status);

@@ -4,7 +4,8 @@
 import { small } from "./hall-drawing.js";
 import { LiveSeats, categoryOf } from "./live-seats.js";
 import { html, redraw } from "./markup.js";
-import { moment, number, say, titled } from "./say.js";
+import { moment, number, say, showingName } from "./say.js";
+import { listed } from "./showing-search.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 
@@ -18,7 +19,7 @@ const SURE_MS = 10_000;
 /** @param {Shell} shell @param {import("./shell.js").Showing} showing @param {boolean} isDrawn */
 function tile(shell, showing, isDrawn) {
   const [left, categories] = [html("p"), html("table")];
-  const link = html("a", { href: shell.link("hall", { showing: showing.showing, wall: shell.asked.get("wall") }) }, titled(showing));
+  const link = html("a", { href: shell.link("hall", { showing: showing.showing, wall: shell.asked.get("wall") }) }, showingName(showing));
   const item = html("li", { "data-showing": showing.showing }, html("h3", {}, link),
     html("header", {}, html("div", {}, html("small", {}, moment(showing.starts_at, showing.time_zone)), left), categories));
   const seats = new LiveSeats(shell, showing.showing);
@@ -51,9 +52,10 @@ export function halls(shell) {
   let tiles = [];
   let shown = "";
   async function refresh() {
-    if (shown !== JSON.stringify(shell.showings)) {
-      shown = JSON.stringify(shell.showings);
-      tiles = shell.showings.map((showing, at) => tile(shell, showing, at < DRAWN));
+    const showings = listed(shell);
+    if (shown !== JSON.stringify(showings)) {
+      shown = JSON.stringify(showings);
+      tiles = showings.map((showing, at) => tile(shell, showing, at < DRAWN));
       list.classList.toggle("many", tiles.length >= MANY);
       list.replaceChildren(...tiles.map(({ item }) => item));
     }

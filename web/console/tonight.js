@@ -5,6 +5,7 @@ import { OLD_MS, ageOf, alarmOf, isSilent } from "./alarms.js";
 import { ceiling, curve, fitted } from "./chart.js";
 import { facts, html, redraw } from "./markup.js";
 import { number, say, sums, when } from "./say.js";
+import { searchField } from "./showing-search.js";
 import { figures } from "./tonight-figures.js";
 import { halls } from "./tonight-halls.js";
 import { draw } from "../seats/element.js";
@@ -93,7 +94,7 @@ function charts(shell, { free, held, booked }) {
 export function mount(section, shell) {
   const [links, drawn, curves, all] = [html("ol", { class: "chain" }), halls(shell), html("div", { class: "charts" }), html("div")];
   const closer = html("details", { id: "figures", ontoggle: show }, html("summary", {}, say("All figures", "모든 수치")), all);
-  section.append(html("h2", { class: "unseen" }, say("Tonight", "현황")), links, drawn.list, curves, closer);
+  section.append(html("h2", { class: "unseen" }, say("Tonight", "현황")), links, html("div", {}, searchField(shell), drawn.list), curves, closer);
   function show() {
     const total = shell.watch.sales?.total;
     if (total) redraw(links, chain(shell, total));

@@ -13,6 +13,8 @@ export function byVenue(rows, showings, language) {
   const venueOf = (/** @type {Row} */ { showing }) => [known.get(showing)?.region, known.get(showing)?.venue].filter(Boolean).join(" · ");
   const startOf = (/** @type {Row} */ { showing }) => Date.parse(known.get(showing)?.starts_at ?? "") || 0;
   const { compare } = new Intl.Collator(language);
-  const venues = [...new Set(rows.map(venueOf))].sort((a, b) => Number(!a) - Number(!b) || compare(a, b));
-  return venues.map((venue) => ({ venue, rows: rows.filter((row) => venueOf(row) === venue).sort((a, b) => startOf(a) - startOf(b)) }));
+  /** @type {Map<string, Row[]>} */
+  const groups = new Map(rows.map((row) => [venueOf(row), []]));
+  for (const row of rows.toSorted((a, b) => startOf(a) - startOf(b))) groups.get(venueOf(row))?.push(row);
+  return [...groups].sort(([a], [b]) => Number(!a) - Number(!b) || compare(a, b)).map(([venue, own]) => ({ venue, rows: own }));
 }

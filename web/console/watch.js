@@ -4,6 +4,7 @@
 import { without } from "./desk.js";
 import { Flow } from "./flow.js";
 import { paceOf, soldOverTime } from "./pace.js";
+import { onlyListed } from "./showing-search.js";
 import { SourceReport } from "./source-report.js";
 
 /**
@@ -74,7 +75,7 @@ export class Watch {
     const shell = this.#shell;
     this.#readReport();
     const [flowing, sales] = await Promise.all([
-      shell.fresh("/flow"), shell.fresh("/sales"), this.#readViews(), this.#readVitals().catch(without), this.#readSeldom(),
+      shell.fresh("/flow"), shell.fresh("/sales", onlyListed(shell)), this.#readViews(), this.#readVitals().catch(without), this.#readSeldom(),
       shell.read("/webhooks").catch(without).then((answer) => { this.receivers = answer?.receivers ?? null; }),
     ]);
     // Not awaited, so that a busy writer does not delay the other figures.
@@ -126,7 +127,7 @@ export class Watch {
   async #readReport() {
     if (Date.now() < this.#due.report) return;
     this.#due.report = Date.now() + REPORT_MS;
-    const report = await this.#shell.read("/report").catch(without);
+    const report = await this.#shell.read("/report", onlyListed(this.#shell)).catch(without);
     if (report) [this.#minutes, this.sold] = [report.sell_through, soldOverTime(report.sell_through)];
   }
 

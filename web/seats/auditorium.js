@@ -6,6 +6,9 @@ import { SeatFeed } from "./seat-feed.js";
 import { Showings, isOver } from "./showings.js";
 import { Problem } from "../shared/session.js";
 
+/** The most showings that a request can name. */
+const MAX_ONLY = 100;
+
 export class Auditorium {
   #halls = new Map();
   #asking = new Map();
@@ -63,13 +66,18 @@ export class Auditorium {
    * first that is sold. */
   #choose() {
     const { list } = this.#showings;
-    const sold = list.filter((shown) => !this.isOver(shown));
     const known = [this.showing, this.session.recall("showing")].find((name) => this.showingOf(name));
-    this.look(this.#looks ? known ?? (sold[0] ?? list[0])?.showing ?? null : null);
+    this.look(this.#looks ? known ?? (list.find((shown) => !this.isOver(shown)) ?? list[0])?.showing ?? null : null);
   }
 
-  /** @returns {Promise<Record<string, number>>} The number of seats left, by showing. */
-  async seatsLeft() { return (await this.session.request("GET", `${this.session.base}/showings?seats_left=true`)).seats_left; }
+  /** The number of seats left by showing, for at least `wanted`. One URL for all visitors caches best, unless the list is long.
+   * @param {string[]} wanted
+   * @returns {Promise<Record<string, number>>} */
+  async seatsLeft(wanted) {
+    if (wanted.length === 0) return {};
+    const only = this.showings.length > MAX_ONLY && wanted.length <= MAX_ONLY ? `&only=${wanted.join(",")}` : "";
+    return (await this.session.request("GET", `${this.session.base}/showings?seats_left=true${only}`)).seats_left;
+  }
   /** How often the server allows a waiting page to ask. */
   get pollAfterMs() { return this.#status.poll_after_ms; }
 

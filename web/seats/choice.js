@@ -1,7 +1,7 @@
 // What a choice of seats would do, and what else could be chosen: pure, so
 // that the page can say it before anything is sent.
 
-import { distance, middle } from "./hall.js";
+import { AISLE, distance, middle } from "./hall.js";
 
 /** Places that are kept for those who need them. */
 export const RESERVED = ["wheelchair", "companion"];
@@ -26,6 +26,8 @@ export function alternative(hall, like, isFree) {
   const usable = (seat) => isFree(seat) && (reserved || !RESERVED.includes(seat.kind));
   let best = null;
   for (const first of hall.seats) {
+    // This runs after a click, so seats that are too far away to win are skipped.
+    if (best && distance(first, wanted) - count * hall.gap * AISLE > best.cost) continue;
     const seats = [];
     for (let seat = first; seat && seats.length < count && usable(seat); seat = seat.after) seats.push(seat);
     if (seats.length < count) continue;

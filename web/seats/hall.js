@@ -8,7 +8,7 @@ import { Fares } from "./fares.js";
 import { sectionsOf } from "./sections.js";
 
 /** Beyond this many times the usual gap of two seats there is an aisle. */
-const AISLE = 1.5;
+export const AISLE = 1.5;
 /** A row that stands so much nearer than seats do is drawn over them. */
 const TIGHT = 0.5;
 

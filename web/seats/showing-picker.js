@@ -7,26 +7,28 @@ import { Problem, pause, pollIn } from "../shared/session.js";
 import { called, number } from "../shared/words.js";
 
 /** @typedef {import("./showings.js").Showing} Showing */
+/** @typedef {{showing: Showing, at: number, venue: string, day: string, text: string}} Entry */
 
 /** So few showings are listed without filters. */
 const FEW = 8;
 const COUNT_EVERY_MS = 5_000;
+const TYPING_MS = 300;
 const $ = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
 const folded = (/** @type {string} */ text) => text.normalize("NFKC").toLowerCase();
 const venueOf = (/** @type {Showing} */ { region, venue }) => [region, venue].filter(Boolean).join(" · ");
 
 /**
- * The showings that have every word of `search` in their title, venue, region or date.
+ * The showings by time, with the texts that they are filtered by.
  * @param {Showing[]} showings
- * @param {string} search
  * @param {string} tag
+ * @returns {Entry[]}
  */
-function matching(showings, search, tag) {
-  const wanted = folded(search).split(/\s+/);
-  return showings.filter((showing) => {
-    const text = folded([showing.title, ...Object.values(showing.titles ?? {}), venueOf(showing), dayOf(tag, showing)].join(" "));
-    return wanted.every((word) => text.includes(word));
-  });
+function entriesOf(showings, tag) {
+  return showings.map((showing) => {
+    const [venue, day] = [venueOf(showing), dayOf(tag, showing)];
+    const text = folded([showing.title, ...Object.values(showing.titles ?? {}), venue, day].join(" "));
+    return { showing, at: Date.parse(showing.starts_at), venue, day, text };
+  }).sort((a, b) => a.at - b.at);
 }
 
 export class ShowingPicker {
@@ -37,17 +39,23 @@ export class ShowingPicker {
    * @type {Map<string, number>} */
   #left = new Map();
   #counting = new AbortController();
+  /** Made once per list and language: the picker is drawn every second, and may have thousands.
+   * @type {{showings?: Showing[], tag?: string, entries: Entry[]}} */
+  #index = { entries: [] };
+  /** @type {string[]} */
+  #listed = [];
+  #typing = 0;
 
   /** @param {import("./auditorium.js").Auditorium} auditorium */
   constructor(auditorium) {
     this.auditorium = auditorium;
     this.dialog = /** @type {HTMLDialogElement} */ (document.getElementById("picker"));
     $("showing").addEventListener("click", () => this.#open());
-    $("picker-search").addEventListener("input", () => this.#show());
+    $("picker-search").addEventListener("input", () => this.#narrow());
     for (const name of /** @type {const} */ (["venue", "day"])) {
       $(`picker-${name}`).addEventListener("change", () => {
         this.#wanted[name] = $(`picker-${name}`).value;
-        this.#show();
+        this.#narrow();
       });
     }
   }
@@ -68,6 +76,12 @@ export class ShowingPicker {
     void this.#count();
   }
 
+  #narrow() {
+    this.#show();
+    clearTimeout(this.#typing);
+    if (!this.#listed.every((showing) => this.#left.has(showing))) this.#typing = window.setTimeout(() => this.#count(), TYPING_MS);
+  }
+
   /** Only an open picker asks for the counts. */
   async #count() {
     this.#counting.abort();
@@ -75,7 +89,9 @@ export class ShowingPicker {
     const { signal } = this.#counting;
     while (this.dialog.open && !signal.aborted) {
       try {
-        this.#left = new Map(Object.entries(await this.auditorium.seatsLeft()));
+        const left = await this.auditorium.seatsLeft(this.#listed);
+        if (signal.aborted) return;
+        this.#left = new Map(Object.entries(left));
       } catch (problem) {
         if (!(problem instanceof Problem)) throw problem;
         this.#left.clear();
@@ -90,13 +106,18 @@ export class ShowingPicker {
     const { auditorium } = this;
     const texts = { title: words.changeShowing, "search-label": words.search, "venue-label": words.venue, "day-label": words.date, close: words.close };
     for (const [id, text] of Object.entries(texts)) say($(`picker-${id}`), text);
-    let listed = [...auditorium.showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
-    $("picker-filters").hidden = listed.length <= FEW;
-    if (listed.length > FEW) {
-      listed = matching(listed, $("picker-search").value, tag);
-      listed = this.#filter("venue", listed, venueOf, new Intl.Collator(tag).compare);
-      listed = this.#filter("day", listed, (showing) => dayOf(tag, showing), () => 0);
+    const { showings } = auditorium;
+    if (this.#index.showings !== showings || this.#index.tag !== tag) this.#index = { showings, tag, entries: entriesOf(showings, tag) };
+    let { entries } = this.#index;
+    $("picker-filters").hidden = entries.length <= FEW;
+    if (entries.length > FEW) {
+      const wanted = folded($("picker-search").value).split(/\s+/);
+      entries = entries.filter(({ text }) => wanted.every((word) => text.includes(word)));
+      entries = this.#filter("venue", entries, new Intl.Collator(tag).compare);
+      entries = this.#filter("day", entries, () => 0);
     }
+    const listed = entries.map(({ showing }) => showing);
+    this.#listed = listed.map(({ showing }) => showing);
     say($("picker-none"), listed.length === 0 ? words.noShowings : null);
     const over = listed.map((showing) => auditorium.isOver(showing));
     fill($("picker-times"), [tag, listed, over, auditorium.showing], () => listed.map((showing, nth) => {
@@ -121,20 +142,18 @@ export class ShowingPicker {
   }
 
   /**
-   * Fills a menu with the values that `showings` have, and keeps those with the chosen one.
+   * Fills a menu with the values that `entries` have, and keeps those with the chosen one.
    * @param {"venue" | "day"} name
-   * @param {Showing[]} showings
-   * @param {(showing: Showing) => string} valueOf
+   * @param {Entry[]} entries
    * @param {(a: string, b: string) => number} order
    */
-  #filter(name, showings, valueOf, order) {
-    const own = showings.map(valueOf);
-    const values = [...new Set(own)].sort(order);
+  #filter(name, entries, order) {
+    const values = [...new Set(entries.map((entry) => entry[name]))].sort(order);
     const chosen = values.includes(this.#wanted[name]) ? this.#wanted[name] : values[0];
     const menu = $(`picker-${name}`);
     fill(menu, values, () => values.map((value) => element("option", { value, textContent: value || "–" })));
     if (menu.value !== chosen) menu.value = chosen;
     /** @type {HTMLElement} */ (menu.parentElement).hidden = !values.some(Boolean);
-    return showings.filter((_, nth) => own[nth] === chosen);
+    return entries.filter((entry) => entry[name] === chosen);
   }
 }

@@ -88,8 +88,10 @@ export class Showings {
     try {
       // Whoever has a list hears of the next one together with all others.
       if (this.#version !== null) await pause(Math.random() * status.poll_after_ms);
-      const { showings, showings_version: version } = await this.session.showings(status.seats_stale ? undefined : status.as_of);
-      [this.list, this.#version] = [showings, version];
+      // Visitors arrive at different positions of the log. Without `after`, they share one cached response.
+      let found = this.#version === null || status.seats_stale ? await this.session.showings() : null;
+      if (found?.showings_version !== status.showings_version && !status.seats_stale) found = await this.session.showings(status.as_of);
+      [this.list, this.#version] = [found.showings, found.showings_version];
       this.onShowings();
     } catch (problem) {
       // The next status asks again.
