@@ -1,17 +1,24 @@
-// How the page does with halls of so many seats while others buy, and on a slow line:
-// node large-halls.mjs 3000 20000 60000
-// Prints medians; compare runs on one machine alone.
+// @ts-check
+// The seat page in large halls, in Chromium: loading on a slow connection, and clicks while others buy.
+//
+//     (cd web/tests && npm ci) && PAGES_BINARY=target/release/usher node benches/click.mjs [SEATS...]
 
-import { largeHall } from "./halls.mjs";
-import { DESKTOP, Service, launch, open, scene, visitor } from "./service.mjs";
+import { appendFileSync } from "node:fs";
+import { largeHall } from "../web/tests/halls.mjs";
+import { DESKTOP, Service, done, launch, scene, visitor } from "../web/tests/service.mjs";
 
+const SIZES = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [60_000];
+const TARGET_MS = 50;
+
+/** @param {number[]} values */
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 /** From each click on `target` until what it does is seen, as browsers measure it. They
- * tell nothing of what takes less than 16 ms. */
-async function clicks(page, target, times = 9) {
+ * tell nothing of what takes less than 16 ms.
+ * @param {import("playwright-core").Page} page @param {string | string[]} target */
+async function clicks(page, target, times = 21) {
   await page.evaluate(() => { globalThis.took = []; });
   for (let i = 0; i < times; i += 1) {
-    await page.locator(typeof target === "string" ? target : target[i % target.length]).first().click();
+    await page.locator(typeof target === "string" ? target : target[i % target.length]).last().click();
     await page.waitForTimeout(200);
   }
   const took = await page.evaluate(() => globalThis.took);
@@ -20,7 +27,7 @@ async function clicks(page, target, times = 9) {
 
 const service = await Service.start();
 const browser = await launch();
-for (const count of process.argv.slice(2).map(Number)) {
+for (const count of SIZES) {
   const halls = largeHall(count);
   const opening = await service.schedule({ opensInS: 25, halls, policy: { max_seats: 24 } });
   const context = await visitor(browser, DESKTOP);
@@ -50,9 +57,9 @@ for (const count of process.argv.slice(2).map(Number)) {
     await page.waitForSelector("#map [data-seat][data-state=free]");
     opened = Date.now() - from;
   }
-  // Others buy twenty seats a second.
-  const ids = halls.plans.arena.zones.flatMap(({ rows }) => rows.flatMap(({ seats }) => seats.map(({ seat_guid: id }) => id))).reverse();
-  const buying = setInterval(() => service.operate("PUT", `${opening}/holds/${crypto.randomUUID()}`, { showing: "evening", seats: [ids.pop()] }).catch(() => {}), 50);
+  // Others buy twenty seats a second, in the open section too, from the end that is not clicked.
+  const ids = halls.plans.arena.zones.flatMap(({ rows }) => rows.flatMap(({ seats }) => seats.map(({ seat_guid: id }) => id)));
+  const buying = setInterval(() => service.operate("PUT", `${opening}/holds/${crypto.randomUUID()}`, { showing: "evening", seats: [ids.shift()] }), 50);
   await page.waitForTimeout(2_000);
   await page.evaluate(() => new PerformanceObserver((list) => {
     list.getEntries().forEach(({ name, duration }) => name === "click" && globalThis.took.push(duration));
@@ -61,7 +68,11 @@ for (const count of process.argv.slice(2).map(Number)) {
   const zoomed = await clicks(page, ["#zoom-in", "#zoom-out"]);
   clearInterval(buying);
   console.log(`${count} seats: ${Math.round(before / 1_000)} kB while waiting, ${Math.round(after / 1_000)} kB after; on slow 3G the hall stands ${entered} ms after entering${opened === null ? "" : `, a section ${opened} ms after a click`}; a choice shows after ${chosen} ms, a step of the zoom after ${zoomed} ms`);
-  await context.close();
+  if (process.env.USHER_BENCH_RESULTS) {
+    const figure = { what: `Click on a ${count.toLocaleString("en")}-seat map, median until it is painted`, usher: chosen, unit: "ms", at_most: TARGET_MS };
+    appendFileSync(process.env.USHER_BENCH_RESULTS, `${JSON.stringify(figure)}\n`);
+  }
+  await done(context);
 }
 await browser.close();
 await service.stop();
