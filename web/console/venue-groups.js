@@ -12,7 +12,7 @@ export function byVenue(rows, showings, language) {
   const known = new Map(showings.map((one) => [one.showing, one]));
   const venueOf = (/** @type {Row} */ { showing }) => [known.get(showing)?.region, known.get(showing)?.venue].filter(Boolean).join(" · ");
   const startOf = (/** @type {Row} */ { showing }) => Date.parse(known.get(showing)?.starts_at ?? "") || 0;
-  const { compare } = new Intl.Collator(language);
+  const { compare } = new Intl.Collator(language, { numeric: true });
   /** @type {Map<string, Row[]>} */
   const groups = new Map(rows.map((row) => [venueOf(row), []]));
   for (const row of rows.toSorted((a, b) => startOf(a) - startOf(b))) groups.get(venueOf(row))?.push(row);

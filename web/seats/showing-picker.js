@@ -113,7 +113,7 @@ export class ShowingPicker {
     if (entries.length > FEW) {
       const wanted = folded($("picker-search").value).split(/\s+/);
       entries = entries.filter(({ text }) => wanted.every((word) => text.includes(word)));
-      entries = this.#filter("venue", entries, new Intl.Collator(tag).compare);
+      entries = this.#filter("venue", entries, new Intl.Collator(tag, { numeric: true }).compare);
       entries = this.#filter("day", entries, () => 0);
     }
     const listed = entries.map(({ showing }) => showing);
