@@ -975,6 +975,10 @@ export interface paths {
          *     skipped for admission, but keeping their place. An away visitor returns to that place shortly after a heartbeat,
          *     whose response still says `away` and gives a short interval.
          *
+         *     With `quiet=true`, a visitor who is far back or in a large lobby gets a longer interval and the field `quiet`, and
+         *     needs no other request until then: they are not admitted before the interval ends. Send that heartbeat on time,
+         *     without jitter.
+         *
          *     Joining, and every command with the visitor's secret, also count as heartbeats. A heartbeat is not a command: it
          *     needs no idempotency key and is safe to repeat.
          */
@@ -2328,6 +2332,7 @@ export interface components {
              * @example 40
              */
             next_in_s?: number | null;
+            quiet?: components["schemas"]["Quiet"] | null;
             /** @example waiting */
             state?: string | null;
         };
@@ -3197,6 +3202,7 @@ export interface components {
              * @example 40
              */
             next_in_s: number;
+            quiet?: components["schemas"]["Quiet"] | null;
             /** @example waiting */
             state: string;
             /** @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc */
@@ -3452,6 +3458,34 @@ export interface components {
              * @example 02d449a31fbb267c8f352e9968a79e3e5fc95c1bbeaa502fd6454ebde5a4bedc
              */
             ticket: string;
+        };
+        /** @description What a quiet visitor would otherwise poll for. */
+        Quiet: {
+            /**
+             * Format: int32
+             * @description Number of present visitors ahead, up to a second ago. Null in the lobby.
+             * @example 84200
+             */
+            ahead: number | null;
+            /**
+             * Format: int32
+             * @description Number of visitors in the lobby.
+             * @example 0
+             */
+            lobby: number;
+            /**
+             * Format: date-time
+             * @description When the opening's state, schedule, policy, message or showings last changed, or whether it is sold out.
+             *     Fetch the status if yours is older.
+             * @example 2026-03-01T11:00:02.118Z
+             */
+            news_at: string;
+            /**
+             * Format: int32
+             * @description The highest number admitted so far.
+             * @example 1250
+             */
+            serving_number: number;
         };
         /** @description Admission limits. */
         Rate: {
@@ -5301,7 +5335,10 @@ export interface operations {
     };
     hear_together: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Whether all of these clients accept quiet intervals */
+                quiet?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -11253,7 +11290,10 @@ export interface operations {
     };
     presence: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Whether the client accepts a quiet interval */
+                quiet?: boolean;
+            };
             header?: never;
             path: {
                 opening: string;

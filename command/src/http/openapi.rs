@@ -149,6 +149,7 @@ pub(super) struct HeardAnswer {
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: Option<u32>,
+    quiet: Option<crate::presence::Quiet>,
     #[schema(example = "3.1042")]
     as_of: Option<String>,
 }
@@ -163,6 +164,8 @@ pub(super) struct PresenceAnswer {
     /// Seconds until the next heartbeat is due.
     #[schema(example = 40)]
     next_in_s: u32,
+    /// Present only if the client accepts a quiet interval, and `next_in_s` is one.
+    quiet: Option<crate::presence::Quiet>,
     #[schema(example = "3.1042")]
     as_of: String,
 }

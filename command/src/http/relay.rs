@@ -14,7 +14,7 @@ use usher_http::auth;
 use usher_http::problem::Problem;
 
 use super::Forwarder;
-use super::heartbeats::{self, Heard, HeardTogether, Heartbeat, Heartbeats};
+use super::heartbeats::{self, Accepts, Heard, HeardTogether, Heartbeat, Heartbeats};
 use super::problems;
 use crate::writer::{Owner, Writers};
 
@@ -35,9 +35,12 @@ pub(super) struct Relay {
 struct Shared {
     forwarder: Forwarder,
     permits: Arc<Semaphore>,
-    /// What is collected for each owner, by its address.
-    collected: Mutex<HashMap<Arc<str>, Vec<Waiting>>>,
+    /// What is collected for each owner.
+    collected: Mutex<HashMap<Target, Vec<Waiting>>>,
 }
+
+/// An owner's address, and what the clients of a batch accept.
+type Target = (Arc<str>, Accepts);
 
 #[derive(Debug)]
 struct Waiting {
@@ -57,6 +60,7 @@ impl Relay {
         &self,
         writers: &Writers,
         opening: OpeningId,
+        accepts: Accepts,
         headers: &HeaderMap,
     ) -> Result<Heard, Problem> {
         let Owner::Other(address) = writers.owner(&opening) else { return Ok(Heard::Elsewhere) };
@@ -64,29 +68,32 @@ impl Relay {
         let permit = Arc::clone(&self.shared.permits).try_acquire_owned();
         let Ok(_permit) = permit else { return Err(problems::overloaded()) };
         let (reply, answer) = oneshot::channel();
-        self.collect(address, Waiting { heartbeat: Heartbeat { opening, secret }, reply, _permit });
+        self.collect(
+            (address, accepts),
+            Waiting { heartbeat: Heartbeat { opening, secret }, reply, _permit },
+        );
         // Nothing can be half done: it may simply be said again.
         answer.await.map_err(|_| problems::owner_unreachable())
     }
 
     /// The first one waits for others, the one that makes it full for none.
-    fn collect(&self, address: Arc<str>, waiting: Waiting) {
+    fn collect(&self, target: Target, waiting: Waiting) {
         let mut collected = self.shared.collected();
-        match collected.entry(Arc::clone(&address)) {
+        match collected.entry(target.clone()) {
             Entry::Vacant(entry) => {
                 entry.insert(vec![waiting]);
                 let shared = Arc::clone(&self.shared);
                 tokio::spawn(async move {
                     tokio::time::sleep(COLLECT_FOR).await;
-                    let together = shared.collected().remove(&address);
-                    shared.send(&address, together.unwrap_or_default()).await;
+                    let together = shared.collected().remove(&target);
+                    shared.send(&target, together.unwrap_or_default()).await;
                 });
             }
             Entry::Occupied(mut entry) => {
                 entry.get_mut().push(waiting);
                 if entry.get().len() == heartbeats::MOST {
                     let (shared, together) = (Arc::clone(&self.shared), entry.remove());
-                    tokio::spawn(async move { shared.send(&address, together).await });
+                    tokio::spawn(async move { shared.send(&target, together).await });
                 }
             }
         }
@@ -94,32 +101,36 @@ impl Relay {
 }
 
 impl Shared {
-    fn collected(&self) -> MutexGuard<'_, HashMap<Arc<str>, Vec<Waiting>>> {
+    fn collected(&self) -> MutexGuard<'_, HashMap<Target, Vec<Waiting>>> {
         self.collected.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Sends what was collected and answers each; who gets no answer is told
     /// to come again.
-    async fn send(&self, address: &str, together: Vec<Waiting>) {
+    async fn send(&self, target: &Target, together: Vec<Waiting>) {
         if together.is_empty() {
             return;
         }
         let (heartbeats, replies): (Vec<_>, Vec<_>) =
             together.into_iter().map(|waiting| (waiting.heartbeat, (waiting.reply, waiting._permit))).unzip();
-        match self.exchange(address, Heartbeats { heartbeats }).await {
+        match self.exchange(target, Heartbeats { heartbeats }).await {
             Ok(answers) => {
                 for ((reply, _permit), heard) in replies.into_iter().zip(answers) {
                     // A caller who is gone misses nothing.
                     drop(reply.send(heard));
                 }
             }
-            Err(fault) => self.forwarder.warn(address, &fault, "failed to forward heartbeats"),
+            Err(fault) => self.forwarder.warn(&target.0, &fault, "failed to forward heartbeats"),
         }
     }
 
-    async fn exchange(&self, address: &str, heartbeats: Heartbeats) -> Result<Vec<Heard>, String> {
+    async fn exchange(
+        &self,
+        (address, accepts): &Target,
+        heartbeats: Heartbeats,
+    ) -> Result<Vec<Heard>, String> {
         let body = serde_json::to_vec(&heartbeats).map_err(|fault| fault.to_string())?;
-        let posted = self.forwarder.post(address, heartbeats::PATH, Bytes::from(body));
+        let posted = self.forwarder.post(address, accepts.path(), Bytes::from(body));
         let answered = tokio::time::timeout(ANSWER_WITHIN, posted).await;
         let body = answered.map_err(|_| "the request timed out".to_owned())??;
         let told: HeardTogether = serde_json::from_slice(&body).map_err(|fault| fault.to_string())?;

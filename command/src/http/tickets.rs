@@ -9,14 +9,14 @@ use serde::Deserialize;
 use usher_events::event::TicketState;
 use usher_events::ids::{Actor, OpeningId, Ticket};
 use usher_events::time::Timestamp;
-use usher_http::body::{Json, Path};
+use usher_http::body::{Json, Path, Query};
 use usher_http::problem::Problem;
 use usher_opening::{Command, Refusal, Resource};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::callers::{Owner, OwnerOrOperator, VisitKeeper};
-use super::heartbeats::{self, Heard};
+use super::heartbeats::{self, Accepts, Heard};
 use super::joining::{self, SourceAddress};
 use super::openapi::{EntryAnswer, PresenceAnswer, TicketAnswer};
 use super::relay::Relay;
@@ -160,12 +160,19 @@ async fn join_waitlist(
 /// skipped for admission, but keeping their place. An away visitor returns to that place shortly after a heartbeat,
 /// whose response still says `away` and gives a short interval.
 ///
+/// With `quiet=true`, a visitor who is far back or in a large lobby gets a longer interval and the field `quiet`, and
+/// needs no other request until then: they are not admitted before the interval ends. Send that heartbeat on time,
+/// without jitter.
+///
 /// Joining, and every command with the visitor's secret, also count as heartbeats. A heartbeat is not a command: it
 /// needs no idempotency key and is safe to repeat.
 #[utoipa::path(
     post, path = "/v1/openings/{opening}/tickets/{ticket}/presence", tag = "queue",
     security(("visitor" = [])),
-    params(("opening" = String, Path), ("ticket" = String, Path)),
+    params(
+        ("opening" = String, Path), ("ticket" = String, Path),
+        ("quiet" = Option<bool>, Query, description = "Whether the client accepts a quiet interval")
+    ),
     request_body = Nothing,
     responses(
         (status = 200, description = "Recorded; returns the ticket's state according to the log",
@@ -179,11 +186,14 @@ async fn presence(
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
     relay: Option<Extension<Relay>>,
     Owner(_actor): Owner,
+    Query(accepts): Query<Accepts>,
     headers: HeaderMap,
     Json(Nothing {}): Json<Nothing>,
 ) -> Result<Response, Problem> {
-    let heard = match (heartbeats::heard(&state.writers, &opening, &ticket).await, relay) {
-        (Heard::Elsewhere, Some(Extension(relay))) => relay.tell(&state.writers, opening, &headers).await?,
+    let heard = match (heartbeats::heard(&state.writers, &opening, &ticket, accepts).await, relay) {
+        (Heard::Elsewhere, Some(Extension(relay))) => {
+            relay.tell(&state.writers, opening, accepts, &headers).await?
+        }
         (heard, _) => heard,
     };
     heartbeats::respond(&ticket, heard)

@@ -20,6 +20,7 @@
 mod change;
 mod load;
 mod pace;
+mod quiet;
 mod shard;
 mod table;
 #[cfg(test)]
@@ -33,8 +34,10 @@ use std::sync::{Arc, PoisonError, RwLock};
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::states::OpeningState;
+use usher_events::time::Timestamp;
 use usher_log::Partition as PartitionId;
 use usher_log::record::Offset;
+use usher_opening::presence::Outlook;
 use usher_opening::{MAX_MEMBERS, Refusal};
 
 use crate::writer::PartitionState;
@@ -42,6 +45,7 @@ use crate::writer::PartitionState;
 pub(crate) use change::note;
 pub use change::{Change, What};
 pub use load::Load;
+pub use quiet::Quiet;
 use table::PresenceTable;
 pub(crate) use visits::{Overdue, Timeouts};
 
@@ -52,6 +56,8 @@ pub struct Here {
     pub state: TicketState,
     /// In how many seconds they are to be heard of again.
     pub next_in_s: u32,
+    /// Present if they need no other request until then.
+    pub quiet: Option<Quiet>,
 }
 
 /// An owned opening, as the gate sees it.
@@ -150,6 +156,7 @@ impl Presence {
         let tick = self.now();
         let tables = state.openings.iter().map(|(opening, chained)| {
             let table = PresenceTable::new(chained.opening.presence_rules());
+            table.promises().inherit(Timestamp::now());
             let queue = chained.opening.queue();
             table.reserve(queue.len());
             let mut shards = table.lock_all();
@@ -212,6 +219,29 @@ impl Presence {
             Found::Nothing => Err(Refusal::UnknownOpening),
         };
         Some((position, heard))
+    }
+
+    /// Like [`Self::heartbeat`], for a client that accepts a quiet interval. Calls `review` if the writer must
+    /// learn of that interval before the client does.
+    pub(crate) fn quiet_heartbeat(
+        &self,
+        partition: PartitionId,
+        opening: &OpeningId,
+        ticket: &Ticket,
+        now: Timestamp,
+        review: impl FnOnce(),
+    ) -> Option<(Offset, Result<Option<Here>, Refusal>)> {
+        let slot = self.slot(partition)?;
+        let position = slot.position.load(Ordering::Relaxed);
+        let Found::Table(table) = slot.find(opening)? else {
+            return self.heartbeat(partition, opening, ticket);
+        };
+        self.heartbeats.fetch_add(1, Ordering::Relaxed);
+        let heard = table.heard_quietly(ticket, self.now(), now);
+        if let Ok((_, true)) = heard {
+            review();
+        }
+        Some((position, heard.map(|(here, _)| Some(here))))
     }
 
     /// A visitor sends a command, which shows that they are there.
@@ -288,6 +318,29 @@ impl Presence {
     pub(crate) fn silent(&self, partition: PartitionId, limit: usize) -> Vec<Notice> {
         let tick = self.now();
         self.notices(partition, limit, |table, members| table.silent(tick, members))
+    }
+
+    /// The openings whose quiet intervals the writer must [review](Self::review) this second.
+    pub(crate) fn to_review(&self, partition: PartitionId) -> Vec<OpeningId> {
+        let tables = self.slot(partition).map(PartitionPresence::tables).unwrap_or_default();
+        tables.into_iter().filter(|(_, table)| table.needs_review()).map(|(opening, _)| opening).collect()
+    }
+
+    /// Gives `hold` the lowest number that is quiet at `now`, and bases further intervals on what it returns.
+    pub(crate) fn review(
+        &self,
+        partition: PartitionId,
+        opening: &OpeningId,
+        now: Timestamp,
+        hold: impl FnOnce(Option<u32>) -> Option<Outlook>,
+    ) {
+        let Some(Found::Table(table)) = self.slot(partition).and_then(|slot| slot.find(opening)) else {
+            return;
+        };
+        let held_from = table.promises().review(now);
+        if let Some(outlook) = hold(held_from) {
+            table.promises().follow(outlook, now);
+        }
     }
 
     fn notices(

@@ -22,6 +22,7 @@ mod payments;
 mod presence;
 mod problems;
 mod queue;
+mod quiet;
 mod rate_limit;
 mod receipts;
 pub(crate) mod scenes;

@@ -35,12 +35,28 @@ impl Opening {
         if self.seats_for(1, now) == 0 {
             return self.next_unkept(now);
         }
+        if self.waits_for_quiet_visitors(now) {
+            return None;
+        }
         let spaced = self.last_admission_at.map_or(Timestamp::default(), |at| Timestamp(at.0 + BATCH_MS));
         Some(if self.policy.admissions_per_minute.is_some() {
             spaced.max(self.next_admission_at)
         } else {
             spaced
         })
+    }
+
+    /// How many of the first present visitors can be admitted without reaching a quiet one.
+    fn before_quiet_visitors(&self) -> u32 {
+        let before = self.held_from.map(|number| self.queue.present_numbers().below(number));
+        before.filter(|before| *before < self.queue.present()).unwrap_or(u32::MAX)
+    }
+
+    /// The audit requires the timer to admit everybody whose turn it is, so the whole batch waits.
+    fn waits_for_quiet_visitors(&self, now: Timestamp) -> bool {
+        let before = self.before_quiet_visitors();
+        let most = self.allowed(now).min(self.free_slots());
+        (before as usize) < MAX_MEMBERS && before < most && before < self.seats_for(most, now)
     }
 
     /// How many the rate allows at `now`: a virtual schedule, as in ITU-T
@@ -82,7 +98,7 @@ impl Opening {
         Ok(Decision::Accepted(self.admission(now, None, admitted, next).into()))
     }
 
-    /// Admits `count`, ignoring the rate, a pause and what is left; never the capacity.
+    /// Admits `count`, ignoring the rate, a pause and what is left; never the capacity, nor a quiet visitor.
     pub(super) fn admit_by_hand(
         &self,
         now: Timestamp,
@@ -95,7 +111,7 @@ impl Opening {
         if count == 0 || count as usize > MAX_MEMBERS {
             return Err(Refusal::invalid("count", format!("expected 1 to {MAX_MEMBERS}")));
         }
-        let admitted = self.first_present(count.min(self.free_slots()));
+        let admitted = self.first_present(count.min(self.free_slots()).min(self.before_quiet_visitors()));
         if admitted.is_empty() {
             return Err(Refusal::NothingToAdmit {
                 free_slots: self.free_slots(),

@@ -240,6 +240,11 @@ impl Queue {
         numbers.map(|number| (self.ticket_at(self.by_number.at(number)), number))
     }
 
+    /// The numbers of those who wait and are present.
+    pub(super) fn present_numbers(&self) -> &Ranks {
+        &self.present
+    }
+
     pub(super) fn find(&self, ticket: &Ticket) -> Option<u32> {
         self.index.find(&self.tickets, ticket)
     }

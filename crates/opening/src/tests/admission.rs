@@ -27,6 +27,16 @@ fn who_is_away_is_skipped_and_keeps_the_place() {
     back.when(admit_next()).then(next);
 }
 
+#[test]
+fn the_timer_waits_for_a_quiet_visitor_and_staff_can_admit_only_those_ahead() {
+    let mut line = given(four_in_line()).at(at(1));
+    line.opening.hold_admissions_from(Some(2));
+    line.when(admit_next()).then_refused(Refusal::NotDue);
+    assert_eq!(admission(line.done(admit(1, 2))).admitted, [Admitted { ticket: ANN, number: 1 }]);
+    line.opening.hold_admissions_from(Some(3));
+    line.when(admit_next()).then(admitted(at(1), &[(BEN, 2)]));
+}
+
 fn admission(event: Event) -> VisitorsAdmitted {
     match event {
         Event::VisitorsAdmitted(event) => event,
