@@ -88,7 +88,8 @@ export class SeatFeed {
         failed += 1;
         wait = Math.max((problem.retryAfterS ?? 0) * 1_000, Math.min(1_000 * 2 ** failed, SLOWEST_MS));
       }
-      await pause(spread(wait), this.#wake.signal);
+      do await pause(spread(wait), this.#wake.signal);
+      while (this.feed.isQuiet && failed === 0 && !this.#wake.signal.aborted);
     }
   }
 }

@@ -60,8 +60,13 @@ function store(key, value) {
 export function pause(ms, signal) {
   return new Promise((done) => {
     if (signal?.aborted) return done();
-    const timer = setTimeout(done, ms);
-    signal?.addEventListener("abort", () => { clearTimeout(timer); done(); }, { once: true });
+    const end = () => {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", end);
+      done();
+    };
+    const timer = setTimeout(end, ms);
+    signal?.addEventListener("abort", end);
   });
 }
 
@@ -243,7 +248,7 @@ export class Session {
   leave(onTrouble) { return this.command("DELETE", "", { onTrouble }); }
   enter(onTrouble) { return this.command("PUT", "/entry", { onTrouble }); }
   leaveWindow(onTrouble) { return this.command("DELETE", "/entry", { onTrouble }); }
-  heartbeat() { return this.request("POST", `${this.place}/presence`, { mine: true }); }
+  heartbeat() { return this.request("POST", `${this.place}/presence?quiet=true`, { mine: true }); }
   joinWaitlist(onTrouble) { return this.command("PUT", "/waitlist", { onTrouble }); }
   history(after) { return this.request("GET", `${this.place}/history${after ? `?after=${encodeURIComponent(after)}` : ""}`, { mine: true, fresh: true }); }
   receipt() { return this.command("POST", "/receipt", { body: {} }); }

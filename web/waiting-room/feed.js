@@ -1,6 +1,8 @@
 // The opening's public status, as it changes: by server-sent events where
-// they work, else by polling at the pace that the server asks for.
+// they work, else by polling at the pace that the server asks for. A quiet
+// page polls only after news.
 
+import { UNDRAWN } from "./place.js";
 import { eventsOf } from "../shared/events.js";
 import { Problem, pause, pollIn, spread } from "../shared/session.js";
 
@@ -9,6 +11,8 @@ const SLOWEST_MS = 30_000;
 const LISTEN_MS = 2_000;
 /** Events that fail so often in a row are given up for this page. */
 const GIVE_UP_AFTER = 3;
+/** By then, news is in the views and caches. */
+const SETTLED_MS = 5_000;
 
 export class Feed {
   #stopped = false;
@@ -19,6 +23,11 @@ export class Feed {
   /** When the newest status was made, by the server's clock. */
   #madeAt = 0;
   #wake = new AbortController();
+  #state = null;
+  /** While the page is quiet: what the last heartbeat said. */
+  #quiet = null;
+  /** Whether the next poll was put off because events came. */
+  #reliesOnEvents = false;
 
   /** `onStatus` gets each status, `onTrouble` each failure and null when well;
    * `onBeat` hears every sign of the service's. */
@@ -45,6 +54,23 @@ export class Feed {
   /** Looks at once. */
   look() {
     this.#wake.abort();
+  }
+
+  get isQuiet() { return this.#quiet !== null; }
+
+  /** Polls only for a status that has the heartbeat's news; as usual again with null. */
+  setQuiet(quiet) {
+    const wasResting = this.#rests;
+    this.#quiet = quiet;
+    if (wasResting && !this.#rests) this.look();
+  }
+
+  get #rests() {
+    if (!this.#quiet) return false;
+    // A view can take longer over a large draw.
+    if (this.#quiet.ahead !== null && UNDRAWN.includes(this.#state)) return false;
+    // Events bring every change, so they need no time to settle.
+    return this.#madeAt >= Date.parse(this.#quiet.news_at) + (this.live ? 0 : SETTLED_MS);
   }
 
   /** Listens, and hears of a showing's seats by the same connection; of none with
@@ -83,14 +109,14 @@ export class Feed {
       this.#failures += 1;
       if (source.readyState === EventSource.CLOSED || this.#failures >= GIVE_UP_AFTER) {
         source.close();
-        this.look();
+        if (this.#reliesOnEvents) this.look();
       }
     });
   }
 
   #told(status, madeAt) {
     this.onTrouble(null);
-    this.#madeAt = madeAt;
+    [this.#madeAt, this.#state] = [madeAt, status.state];
     this.onStatus(status);
   }
 
@@ -105,6 +131,7 @@ export class Feed {
         // An answer that was kept on its way may be older than what an event told.
         if (madeAt >= this.#madeAt) this.#told(status, madeAt);
         else this.onTrouble(null);
+        this.#reliesOnEvents = this.live;
         wait = this.live ? spread(SLOWEST_MS * 2) : pollIn(status.poll_after_ms, status.poll_jitter);
       } catch (problem) {
         if (!(problem instanceof Problem)) throw problem;
@@ -113,7 +140,8 @@ export class Feed {
         wait = spread(Math.max((problem.retryAfterS ?? 0) * 1_000, Math.min(1_000 * 2 ** failed, SLOWEST_MS)));
       }
       this.#wake = new AbortController();
-      await pause(wait, this.#wake.signal);
+      do await pause(wait, this.#wake.signal);
+      while (this.#rests && failed === 0 && !this.#wake.signal.aborted);
     }
   }
 }

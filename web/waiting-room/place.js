@@ -4,10 +4,12 @@
 import { Problem, pollIn } from "../shared/session.js";
 
 const OVER = ["done", "left", "spent"];
-const UNDRAWN = ["scheduled", "drawing"];
+export const UNDRAWN = ["scheduled", "drawing"];
 const AGAIN_MS = 5_000;
 /** For so long it is told why a position rose. */
 const RISEN_MS = 60_000;
+/** A shorter time says little about the queue's speed. */
+const MEASURED_MS = 60_000;
 
 /** How many are ahead by now, of `ahead` when `served` was the serving number:
  * as large a part of them as there are numbers left between. */
@@ -15,6 +17,15 @@ export function aheadNow({ ahead, number }, served, servedNow) {
   const between = number - served - 1;
   if (served === null || between <= 0 || servedNow <= served) return ahead;
   return Math.ceil((ahead * Math.max(number - servedNow - 1, 0)) / between);
+}
+
+/** When the turn comes at the speed between two heartbeats; null if they tell none. */
+function etaOf(before, now) {
+  // The serving number also passes visitors who are away, and the position also falls when visitors leave.
+  const admitted = before?.ahead ? Math.min(now.serving_number - before.serving_number, before.ahead - now.ahead) : 0;
+  if (admitted <= 0 || now.at - before.at < MEASURED_MS) return null;
+  const expected = new Date(now.at + ((now.ahead + 1) * (now.at - before.at)) / admitted).toISOString();
+  return { expected, early: expected, late: expected };
 }
 
 export class Place {
@@ -32,6 +43,8 @@ export class Place {
   #told = 0;
   /** The serving number that made the page ask. */
   #heeded = 0;
+  /** While the page is quiet: what the last heartbeat said, and when. */
+  #quiet = null;
 
   /** `onTicket` hears of each change, `onTrouble` of each failure. */
   constructor(session, { onTicket, onTrouble }) {
@@ -73,6 +86,22 @@ export class Place {
     }
   }
 
+  /** Takes the position from a heartbeat instead of asking for it; asks again with null. */
+  setQuiet(quiet) {
+    const [before, now] = [this.#quiet, this.session.now()];
+    this.#quiet = quiet && { ...quiet, at: now };
+    if (!quiet) {
+      if (before && this.#changes) this.ask();
+      return;
+    }
+    // After a join, the first request for the place may still be under way.
+    if (quiet.ahead === null || !Number.isInteger(this.ticket?.ahead)) return;
+    if (!before) this.#cancel();
+    const { ahead, serving_number: served } = quiet;
+    this.ticket = { ...this.ticket, ahead, position: ahead + 1, eta: etaOf(before, this.#quiet) ?? this.ticket.eta };
+    this.served = served;
+  }
+
   #take(ticket) {
     // A visitor on the waitlist is away only after missing their turn, which takes them off it.
     if (ticket.state === "away" && (this.ticket?.state === "admitted" || this.isWaitlisted)) {
@@ -91,8 +120,7 @@ export class Place {
   }
 
   async #ask(after) {
-    clearTimeout(this.#timer);
-    this.#dueAt = Infinity;
+    this.#cancel();
     const [told, served] = [this.#told, this.#status?.serving_number ?? null];
     try {
       const ticket = await this.session.ticketNow(after);
@@ -102,7 +130,7 @@ export class Place {
       if (before !== null && ticket.ahead > aheadNow(this.ticket, this.served, served)) this.#roseAt = Date.now();
       this.served = served;
       this.#take(ticket);
-      if (this.#changes) this.#askIn(pollIn(ticket.poll_after_ms, this.#status?.poll_jitter));
+      if (this.#changes && !this.#quiet) this.#askIn(pollIn(ticket.poll_after_ms, this.#status?.poll_jitter));
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
       if (problem.status === 404) return;
@@ -115,7 +143,10 @@ export class Place {
    * far as the own number. Of what concerns all at the same moment, each page
    * asks at a moment of its own. */
   follow(status) {
-    const changed = this.#status !== null && this.#status.state !== status.state;
+    const before = this.#status?.state;
+    // A quiet page hears of the draw from its heartbeat, and may have its place already.
+    const isKnown = this.#quiet && UNDRAWN.includes(before) && this.ticket?.eta;
+    const changed = before !== undefined && before !== status.state && !isKnown;
     this.#status = status;
     // After a reload the ticket may be known first.
     if (this.ticket) this.served ??= status.serving_number;
@@ -124,7 +155,7 @@ export class Place {
     if (number > this.#heeded && status.serving_number >= number) {
       this.#heeded = status.serving_number;
       this.ask(status.as_of);
-    } else if (changed || (this.#dueAt === Infinity && !this.#asking)) {
+    } else if (changed || (this.#dueAt === Infinity && !this.#asking && !this.#quiet)) {
       this.#askIn(Math.random() * status.poll_after_ms, status.as_of);
     }
   }
@@ -134,6 +165,11 @@ export class Place {
   get #changes() {
     if (!this.ticket || this.isOver) return false;
     return Boolean(this.ticket.number) || !UNDRAWN.includes(this.#status?.state);
+  }
+
+  #cancel() {
+    clearTimeout(this.#timer);
+    this.#dueAt = Infinity;
   }
 
   #askIn(ms, after) {

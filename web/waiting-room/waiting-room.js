@@ -6,6 +6,7 @@ import { DrawCheck } from "./draw-check.js";
 import { Feed } from "./feed.js";
 import { Gate } from "./gate.js";
 import { HallView } from "./hall-view.js";
+import { Heartbeat } from "./heartbeat.js";
 import { Place } from "./place.js";
 import { ReceiptKeeper } from "./receipt.js";
 import { Refusal } from "./refusal.js";
@@ -19,12 +20,12 @@ import { Wishes } from "../seats/wishes.js";
 import { languageMenu } from "../shared/language.js";
 import { goOn, onward, ticketCode } from "../shared/onward.js";
 import { dress } from "../shared/organiser.js";
-import { Problem, Session, pause, spread } from "../shared/session.js";
+import { Problem, Session } from "../shared/session.js";
 import { called } from "../shared/words.js";
 
 /** The live region speaks of the position at most so often. */
 const SPEAK_EVERY_MS = 60_000;
-const HEARTBEAT_AGAIN_MS = 5_000;
+const LOOK_EVERY_MS = 60_000;
 const DOUBLE_MS = 1_000;
 /** For so long a number that was just drawn stands alone. */
 const DRAWN_MS = 15_000;
@@ -36,12 +37,13 @@ const session = new Session(opening);
 const gate = Gate.of(opening);
 const attention = new Attention();
 const place = new Place(session, { onTicket, onTrouble: trouble });
+const heartbeat = new Heartbeat(session, place, onQuiet);
 const refusal = new Refusal(session, () => acts.join());
 const removal = new Removal(session, render);
 const drawCheck = new DrawCheck(session, sayDraw);
 const receipts = new ReceiptKeeper(session);
 const storyDialog = new StoryDialog(session, receipts, (showing) => auditorium.hallOf(showing));
-const feed = new Feed(session, { onStatus, onTrouble: trouble, onBeat: beatIfDue });
+const feed = new Feed(session, { onStatus, onTrouble: trouble, onBeat: () => heartbeat.beatIfDue() });
 const auditorium = new Auditorium(session, feed, {
   onHall: () => { seatWindow.onShowing(); render(); }, onShowings: () => { seatWindow.review(); render(); }, onSeats, onTrouble: seatTrouble,
 });
@@ -57,8 +59,7 @@ let tag = "en";
 /** All that the page says, by its parts. */
 let said = null;
 let words = null;
-let heart = new AbortController();
-let beatAt = Infinity;
+let lookedAt = Date.now();
 let spoken = { name: "", at: 0 };
 /** What did not work the last time, and what hinders the act under way. */
 let lastProblem = null;
@@ -74,6 +75,7 @@ function onTicket() {
     model.isDrawn = true;
     setTimeout(() => acts.look(), DRAWN_MS);
   }
+  if (feed.isQuiet && !["lobby", "waiting"].includes(place.ticket.state)) onQuiet(null);
   if (model.status) checkDraw();
   receipts.follow(place.ticket);
   removal.follow(place.ticket);
@@ -87,6 +89,7 @@ function checkDraw() {
 }
 
 function onStatus(status) {
+  if (feed.isQuiet && !feed.live && status.sold_out !== model.status?.sold_out) auditorium.refresh();
   Object.assign(model, { status, missing: false });
   place.follow(status);
   refusal.follow(status);
@@ -125,34 +128,21 @@ function renderTrouble({ light }) {
 
 // --- presence ----------------------------------------------------------------
 
-/** Says "still here" at the pace that the server asks for, and at once when
- * the page is looked at again. */
-async function beat() {
-  for (;;) {
-    let wait = HEARTBEAT_AGAIN_MS;
-    // Before the request, so that a visitor who returns meanwhile gets a fresh answer.
-    [heart, beatAt] = [new AbortController(), Infinity];
-    if (place.ticket && !place.isOver) {
-      try {
-        const { state, next_in_s: nextInS } = await session.heartbeat();
-        wait = nextInS * 1_000;
-        if (state !== place.ticket.state) await place.ask();
-      } catch (problem) {
-        if (!(problem instanceof Problem)) throw problem;
-        if (problem.status === 410 || problem.status === 404) await place.ask();
-        else wait = Math.max((problem.retryAfterS ?? 0) * 1_000, wait);
-      }
-    }
-    wait = spread(wait) * 0.95;
-    beatAt = Date.now() + wait;
-    await pause(wait, heart.signal);
-  }
+function onQuiet(quiet) {
+  const wasQuiet = feed.isQuiet;
+  feed.setQuiet(quiet);
+  place.setQuiet(quiet);
+  if (quiet && model.status && !feed.live) model.status = { ...model.status, serving_number: quiet.serving_number, lobby: quiet.lobby };
+  if (wasQuiet && !quiet) auditorium.refresh();
+  if (wasQuiet || quiet) render();
 }
 
-/** Browsers wake the timers of hidden pages once a minute, but what the service
- * says at once. */
-function beatIfDue() {
-  if (Date.now() >= beatAt) heart.abort();
+/** A quiet page refreshes the seats and the chance of getting one only for a visitor who looks at them. */
+function looked() {
+  if (!feed.isQuiet || Date.now() - lookedAt < LOOK_EVERY_MS) return;
+  lookedAt = Date.now();
+  if (!feed.live) auditorium.refresh();
+  if (place.ticket.number) place.ask();
 }
 
 // --- what the visitor does ---------------------------------------------------
@@ -186,8 +176,9 @@ async function join() {
   const joined = await session.join(hindered);
   refusal.settle();
   place.told(joined);
-  heart.abort();
-  await place.ask(joined.as_of);
+  heartbeat.beat();
+  // The lobby has no positions to ask for.
+  if (joined.state !== "lobby") await place.ask(joined.as_of);
 }
 
 /** In, and on to the organiser's site if the seats are chosen there. */
@@ -316,7 +307,7 @@ function render() {
   const { name: view, ...more } = seatWindow.view;
   Object.assign(shown, more);
   document.body.dataset.view = view;
-  const inLights = hallView.render({ shown, view, own: seatWindow.own, tag, words: said.seats });
+  const inLights = hallView.render({ shown, view, own: seatWindow.own, isStale: feed.isQuiet && !feed.live, tag, words: said.seats });
   const title = called(tag, status ?? savedTicket ?? { title: opening });
   say("title", title);
   renderPoster(status?.poster);
@@ -439,9 +430,11 @@ async function start() {
   $("notify").addEventListener("click", () => acts.notify());
   document.addEventListener("visibilitychange", () => {
     if (document.visibilityState !== "visible") return;
-    heart.abort();
+    heartbeat.beat();
     seatWindow.review();
+    looked();
   });
+  for (const name of ["pointerdown", "keydown"]) document.addEventListener(name, looked);
   // A link of the organiser's to the page that is open already.
   addEventListener("hashchange", () => {
     if (ticketCode()) location.reload();
@@ -449,7 +442,7 @@ async function start() {
     refusal.clear();
     render();
   });
-  addEventListener("online", () => heart.abort());
+  addEventListener("online", () => heartbeat.beat());
   addEventListener("offline", () => trouble(null));
   // Another tab may have begun a new place.
   addEventListener("storage", (event) => {
@@ -457,7 +450,7 @@ async function start() {
   });
   if (session.known) await place.ask();
   feed.start();
-  beat();
+  heartbeat.start();
   setInterval(() => {
     seatWindow.tick();
     // Only what counts down changes by itself.
