@@ -150,6 +150,8 @@ pub(super) struct Said {
     #[serde(default)]
     pub(super) next_in_s: Option<u64>,
     #[serde(default)]
+    pub(super) quiet: Option<Quiet>,
+    #[serde(default)]
     pub(super) eta: Option<Eta>,
     #[serde(default)]
     pub(super) chance: Option<f64>,
@@ -160,6 +162,13 @@ pub(super) struct Said {
     pub(super) chosen: Vec<Box<str>>,
     #[serde(skip)]
     pub(super) body: Option<bytes::Bytes>,
+}
+
+/// A heartbeat's permission to make no request until the next one.
+#[derive(Debug, Clone, Copy, Deserialize)]
+pub(super) struct Quiet {
+    #[serde(with = "usher_events::time::rfc3339")]
+    pub(super) news_at: Timestamp,
 }
 
 /// The estimate that a visitor is told.

@@ -120,7 +120,7 @@ impl Script {
                 let after = visitor.after.as_deref().map(|after| format!("?after={after}"));
                 (Method::GET, place(after.as_deref().unwrap_or("")))
             }
-            Kind::Presence => (Method::POST, place("/presence")),
+            Kind::Presence => (Method::POST, place("/presence?quiet=true")),
             Kind::Entry => (Method::PUT, place("/entry")),
             Kind::LeaveWindow => (Method::DELETE, place("/entry")),
             Kind::Leave => (Method::DELETE, place("")),

@@ -4,14 +4,17 @@
 //! In line they do what our page does: ask for the shared status at the pace
 //! that it tells (or are told by server-sent events), for their own place when
 //! their turn may have come and now and then, and say that they are there.
+//! During a quiet interval they ask for nothing.
 
 mod end;
+mod waiting;
 
 pub(super) use end::End;
 use usher_events::event::TicketState;
+use usher_events::time::Timestamp;
 
 use super::ask::{Choice, Kind, Outcome, Said};
-use super::ledger::{Acknowledged, Estimate, Ledger, Promise};
+use super::ledger::{Acknowledged, Ledger, Promise};
 use super::plan::{Absence, Dice, Plan};
 
 /// The own place is asked for at most so often without a reason.
@@ -73,6 +76,8 @@ pub(super) struct Visitor {
     opening: Option<Box<str>>,
     status_at: u64,
     beat_at: u64,
+    /// During a quiet interval: when the opening last had news.
+    quiet_news_at: Option<Timestamp>,
     place_at: Option<u64>,
     place_asked: u64,
     /// A view that has our join.
@@ -103,6 +108,7 @@ impl Visitor {
             opening: None,
             status_at: u64::MAX,
             beat_at: u64::MAX,
+            quiet_news_at: None,
             place_at: None,
             place_asked: 0,
             after: None,
@@ -194,6 +200,9 @@ impl Visitor {
             // A page that begins asks for its place first.
             self.status_at = now;
             self.told_by_events = false;
+            if self.quiet_news_at.take().is_some() {
+                self.beat_at = now;
+            }
             return Move::Ask(Kind::Place);
         }
         if place <= now {
@@ -306,18 +315,13 @@ impl Visitor {
                     reason = "minutes"
                 )]
                 let jitter_ms = (poll_ms as f64 * said.poll_jitter.unwrap_or(0.0) * self.dice.roll()) as u64;
-                self.status_at = now + poll_ms + jitter_ms;
+                self.status_at =
+                    if self.quiet_news_at.is_some() { u64::MAX } else { now + poll_ms + jitter_ms };
                 self.told_status(now, said);
             }
             (Kind::Status, false) => self.put_off(now, kind, NOT_THERE_YET_MS),
             (Kind::Place, _) => self.told_place(now, done, said, ledger),
-            (Kind::Presence, true) => {
-                let next_ms = said.next_in_s.unwrap_or(30).saturating_mul(1_000);
-                self.beat_at = now + next_ms * self.dice.between(86, 104) / 100;
-                if said.ticket_state() == Some(TicketState::Admitted) {
-                    self.place_at = Some(now);
-                }
-            }
+            (Kind::Presence, true) => self.told_heartbeat(now, said),
             (Kind::Presence, false) => {
                 self.place_at = Some(now);
                 self.beat_at = now + PLACE_EVERY_MS;
@@ -333,60 +337,6 @@ impl Visitor {
                 self.phase = Phase::Over(End::LeftLine);
             }
             _ => self.told_inside(now, kind, done, said, ledger),
-        }
-    }
-
-    /// The status that everybody sees: whether it may be our turn.
-    pub(super) fn told_status(&mut self, now: u64, said: &Said) {
-        if !matches!(self.phase, Phase::InLine) {
-            return;
-        }
-        if said.state.as_deref() == Some("closed") {
-            self.phase = Phase::Over(End::TurnedAway);
-            return;
-        }
-        let serving = said.serving_number.unwrap_or(0);
-        let turn = self.number.is_some_and(|number| number <= serving);
-        let changed = self.opening.is_some() && self.opening != said.state;
-        if turn || changed || now >= self.place_asked + PLACE_EVERY_MS {
-            self.place_at = Some(self.place_at.unwrap_or(now).min(now));
-        }
-        if self.opening != said.state {
-            self.opening.clone_from(&said.state);
-        }
-    }
-
-    fn told_place(&mut self, now: u64, done: bool, said: &Said, ledger: &mut Ledger) {
-        self.place_at = None;
-        self.place_asked = now;
-        if !done {
-            self.place_at = Some(now + NOT_THERE_YET_MS);
-            return;
-        }
-        self.after = None;
-        match said.ticket_state() {
-            Some(TicketState::Lobby | TicketState::Waiting) => {
-                if let Some(eta) =
-                    said.eta.filter(|_| self.index.is_multiple_of(self.habits.note_estimates_of))
-                {
-                    ledger.estimates.push(Estimate::of(self.index, now, eta, said.chance));
-                }
-            }
-            Some(TicketState::Away) => self.beat_at = now,
-            Some(TicketState::Admitted) if self.plan.no_show && !self.missed => {
-                self.missed = true;
-                self.phase = match self.plan.no_show_back_ms {
-                    Some(back_ms) => Phase::Silent { until: now + back_ms },
-                    None => Phase::Over(End::NoShow),
-                };
-            }
-            Some(TicketState::Admitted) => {
-                ledger.turn_known(self.index, now);
-                self.phase = Phase::Called { enter_at: now + self.plan.hesitates_ms };
-            }
-            Some(TicketState::Inside) => self.phase = Phase::Choosing { until: now },
-            Some(TicketState::Spent) => self.phase = Phase::Over(End::Spent),
-            Some(TicketState::Done | TicketState::Left) | None => self.phase = Phase::Over(End::Astray),
         }
     }
 

@@ -338,3 +338,18 @@ fn what_is_told_of_the_turn_is_noted_to_be_compared() {
     assert_eq!(one.ledger.estimates.len(), 1);
     assert!(one.ledger.estimates[0].early < one.ledger.estimates[0].late);
 }
+
+#[test]
+fn a_quiet_visitor_asks_only_for_news_until_the_interval_ends() {
+    let mut one = One::in_line(plain());
+    while one.asks() == Kind::Status {
+        one.told(Kind::Status, 200, status(0));
+    }
+    let quiet = |news_at: &str| json!({"state": "waiting", "next_in_s": 500, "quiet": {"news_at": news_at}});
+    one.told(Kind::Presence, 200, quiet("2026-03-01T11:00:00Z"));
+    assert_eq!((one.asks(), one.now), (Kind::Presence, 505_000));
+    one.told(Kind::Presence, 200, quiet("2026-03-01T11:05:00Z")).told(Kind::Status, 200, status(1));
+    assert_eq!((one.asks(), one.now), (Kind::Presence, 1_005_000));
+    one.told(Kind::Presence, 200, json!({"state": "waiting", "next_in_s": 10}));
+    assert_eq!((one.asks(), one.now), (Kind::Status, 1_005_000));
+}
