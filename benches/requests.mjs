@@ -1,39 +1,39 @@
 // @ts-check
 // Requests per visitor-hour in a queue of a million, page load included, counted between Chromium and a real usher.
 //
-//     (cd web/tests && npm ci) && PAGES_BINARY=target/release/usher node benches/requests.mjs [--visitors N] [--json]
+//     (cd web/tests && npm ci) && PAGES_BINARY=target/release/usher node benches/requests.mjs
 //
-// The queue grows to `--visitors`, and at several positions a browser joins it and waits for an hour on a virtual clock.
-// No interval grows beyond the default of 100,000, so the last position stands for all behind it, and the status's
+// The queue grows, and at several positions a browser joins it and waits for an hour on a virtual clock, untouched.
+// Under the default policy, the last position has the longest interval and stands for all behind it. The status's
 // `poll_after_ms` is set to that of a million. The queue does not move. Each position is measured with server-sent
-// events and with them refused, as by a full `query` instance.
+// events and with them refused, as by a full `query` instance. `USHER_BENCH_PATHS=1` lists the requests.
 
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
+import { appendFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
-import { parseArgs } from "node:util";
+import { setTimeout as sleep } from "node:timers/promises";
 import { DESKTOP, Service, done, launch, scene, visitor } from "../web/tests/service.mjs";
 
 const QUEUE = 1_000_000;
 const TARGET = 30;
 /** As in infra/costs: 10,000 of every 50,000 visitors get an event stream. */
 const LISTENING = 0.2;
-const POSITIONS = [0, 1_000, 3_000, 4_000, 10_000, 25_000, 50_000];
+const POSITIONS = [0, 300, 780, 820, 1_500, 4_000, 10_500];
+const LOBBY = 10_000;
+/** Pages poll for five seconds after news, and the virtual clock would stretch those to an hour. */
+const NEWS_SETTLES_MS = 8_000;
 const CAPACITY = 200;
 const HOUR_S = 3_600;
 /** The requests that are made once fall into this time. */
 const SETTLE_S = 90;
 /** After this many more requests, the rest of the hour is extrapolated. */
-const ENOUGH = 60;
+const ENOUGH = 40;
 const CONNECTIONS = 8;
 const PIPELINED = 250;
-
-const { values } = parseArgs({ options: { visitors: { type: "string", default: "100000" }, json: { type: "boolean" } } });
-const visitors = Number(values.visitors);
-assert.ok(Number.isInteger(visitors) && visitors > 0 && visitors <= QUEUE, `--visitors must be from 1 to ${QUEUE}`);
 
 /** Runs in the page. Time passes only in `advance`, and stands still while a request is under way. */
 function installClock() {
@@ -119,8 +119,8 @@ async function grow(base, opening, count) {
     while (left > 0) {
       const batch = Math.min(left, PIPELINED);
       left -= batch;
-      const join = () => `PUT /v1/openings/${opening}/tickets/${randomBytes(32).toString("hex")} HTTP/1.1\r\nHost: usher\r\nContent-Length: 0\r\n\r\n`;
-      socket.write(Array.from({ length: batch }, join).join(""));
+      const put = () => `PUT /v1/openings/${opening}/tickets/${randomBytes(32).toString("hex")} HTTP/1.1\r\nHost: usher\r\nContent-Length: 0\r\n\r\n`;
+      socket.write(Array.from({ length: batch }, put).join(""));
       for (let [answers, answered] = ["", 0]; answered < batch;) {
         answers += (await chunks.next()).value ?? assert.fail("usher closed a connection");
         const statuses = answers.match(/HTTP\/1\.1 \d{3}/g) ?? [];
@@ -145,59 +145,96 @@ async function fullOpening() {
     const enter = () => fetch(`${ticket}/entry`, { method: "PUT", headers: { authorization: `Bearer ${secret.toString("base64url")}` } });
     for (let tries = 0; !(await enter()).ok; tries++) {
       assert.ok(tries < 100, "a visitor was not admitted");
-      await new Promise((again) => setTimeout(again, 500));
+      await sleep(500);
     }
   }));
   return opening;
 }
 
-/** The requests of a visitor who joins now and waits for an hour. @param {string} opening @param {boolean} streams */
-async function measure(opening, streams) {
+/** A browser that has joined `opening`. @param {string} opening @param {boolean} streams @param {string} first its scene */
+async function join(opening, streams, first) {
   const [proxy, context] = [await countingProxy(service.base, streams), await visitor(browser, DESKTOP)];
   await context.addInitScript(installClock);
   const page = await context.newPage();
   await page.goto(`${proxy.base}/openings/${opening}`);
   await page.waitForSelector("#hall");
+  const heartbeat = page.waitForResponse(/\/presence\?/);
   await page.click("#main-action");
-  await scene(page, "waiting");
+  await scene(page, first);
+  const { next_in_s: nextInS } = await (await heartbeat).json();
+  return { proxy, context, page, nextInS };
+}
+
+/** All requests of a visitor who waits for an hour from now. @param {Awaited<ReturnType<typeof join>>} joined */
+async function waitAnHour({ proxy, context, page }) {
   await page.evaluate(`advance(${SETTLE_S})`);
   const once = proxy.paths.length;
   const measuredS = Number(await page.evaluate(`advance(${HOUR_S - SETTLE_S}, ${ENOUGH})`));
   const requests = once + ((proxy.paths.length - once) * (HOUR_S - SETTLE_S)) / measuredS;
   // Headless Chromium does not load the icon.
   const icon = proxy.paths.some((path) => path.endsWith("/icon.svg")) ? 0 : 1;
-  const files = proxy.paths.filter((path) => /^\/(web|openings)\//.test(path)).length + icon;
-  if (process.env.USHER_BENCH_PATHS) console.error(proxy.paths.join("\n"));
+  if (process.env.USHER_BENCH_PATHS) console.error(`${proxy.paths.join("\n")}\n`);
   await done(context);
   proxy.close();
-  return { files, requests: requests + icon };
+  return requests + icon;
+}
+
+/** @param {string} opening */
+const statusOf = async (opening) => (await fetch(`${service.base}/v1/openings/${opening}`)).json();
+
+/** The requests of two visitors, with events and without, who join the lobby just before it closes and draw a number far back. */
+async function throughTheDraw() {
+  // With a capacity of one, nearly every number of this lobby gets the longest interval.
+  const opening = await service.schedule({ opensInS: HOUR_S / 2, policy: { capacity: 1 } });
+  await grow(service.base, opening, LOBBY);
+  await sleep(NEWS_SETTLES_MS);
+  const both = [await join(opening, true, "lobby"), await join(opening, false, "lobby")];
+  for (const { page } of both) await page.evaluate(`advance(${SETTLE_S})`);
+  await service.openNow(opening);
+  await sleep(NEWS_SETTLES_MS);
+  assert.equal((await statusOf(opening)).state, "open");
+  const requests = [];
+  for (const joined of both) {
+    // The hour starts with the heartbeat that follows the opening.
+    await joined.page.evaluate(`advance(${joined.nextInS - SETTLE_S})`);
+    requests.push(await waitAnHour(joined));
+  }
+  return requests;
 }
 
 try {
   const opening = await fullOpening();
-  /** @type {{ahead: number, files: number, streaming: number, polling: number}[]} */
+  /** @type {{ahead: number, streaming: number, polling: number}[]} */
   const rows = [];
-  for (const ahead of [...POSITIONS.filter((position) => position < visitors), visitors]) {
-    await grow(service.base, opening, ahead - (rows.at(-1)?.ahead ?? 0));
-    const [streaming, polling] = [await measure(opening, true), await measure(opening, false)];
-    rows.push({ ahead, files: polling.files, streaming: streaming.requests, polling: polling.requests });
+  await sleep(NEWS_SETTLES_MS);
+  for (const ahead of POSITIONS) {
+    await grow(service.base, opening, ahead - (await statusOf(opening)).waiting);
+    // The owner takes note of the queue once a second.
+    await sleep(1_200);
+    const streaming = await waitAnHour(await join(opening, true, "waiting"));
+    rows.push({ ahead, streaming, polling: await waitAnHour(await join(opening, false, "waiting")) });
   }
-  // The crowd sends no heartbeats, and is marked away after ten minutes.
-  const { waiting } = await (await fetch(`${service.base}/v1/openings/${opening}`)).json();
-  assert.ok(waiting >= visitors, "the crowd went away during the measurement: use a release build, or fewer --visitors");
   /** Interpolating linearly overestimates, since the rate falls fastest at first. @param {"streaming" | "polling"} way */
   const mean = (way) => rows.reduce((sum, row, at) => {
     const next = rows[at + 1] ?? { ...row, ahead: QUEUE };
     return sum + ((row[way] + next[way]) / 2) * ((next.ahead - row.ahead) / QUEUE);
   }, 0);
-  const [streaming, polling] = [mean("streaming"), mean("polling")];
-  const average = LISTENING * streaming + (1 - LISTENING) * polling;
-  if (values.json) console.log(JSON.stringify({ positions: rows, streaming, polling, average, target: TARGET }));
-  else {
-    console.log("| Ahead | Files | Requests with events | Requests without |\n|---|---|---|---|");
-    for (const row of rows) console.log(`| ${row.ahead.toLocaleString("en")} | ${row.files} | ${row.streaming.toFixed(0)} | ${row.polling.toFixed(0)} |`);
-    console.log(`| all | | ${streaming.toFixed(1)} | ${polling.toFixed(1)} |`);
-    console.log(`\n${average.toFixed(1)} requests per visitor-hour (target: at most ${TARGET}, ${average <= TARGET ? "met" : "missed"})`);
+  const mixed = (/** @type {number[]} */ [streaming, polling]) => LISTENING * streaming + (1 - LISTENING) * polling;
+  const back = rows[rows.length - 1];
+  let drawn = await throughTheDraw();
+  // One visitor in twenty draws a number at the front, which the rows account for.
+  for (let tries = 1; Math.max(...drawn) > 2 * back.polling && tries < 3; tries++) drawn = await throughTheDraw();
+  const late = mixed([mean("streaming"), mean("polling")]);
+  const early = late + mixed(drawn) - mixed([back.streaming, back.polling]);
+
+  console.log("| Ahead | Requests with events | Requests without |\n|---|---|---|");
+  for (const row of rows) console.log(`| ${row.ahead.toLocaleString("en")} | ${row.streaming.toFixed(0)} | ${row.polling.toFixed(0)} |`);
+  console.log(`| far back, from the lobby | ${drawn.map((requests) => requests.toFixed(0)).join(" | ")} |\n`);
+  for (const [who, requests] of Object.entries({ "joined after the draw": late, "joined in the lobby": early })) {
+    const what = `Requests per visitor-hour in a queue of a million, ${who}`;
+    console.log(`${what}: ${requests.toFixed(1)} (target: at most ${TARGET}, ${requests <= TARGET ? "met" : "missed"})`);
+    const figure = { what, usher: Number(requests.toFixed(1)), unit: "requests", at_most: TARGET };
+    if (process.env.USHER_BENCH_RESULTS) appendFileSync(process.env.USHER_BENCH_RESULTS, `${JSON.stringify(figure)}\n`);
   }
 } finally {
   await browser.close();
