@@ -117,9 +117,14 @@ impl QueryState {
         if line.value.status.is_none() {
             return Err(self.missing("opening", partition, line.position));
         }
-        self.sales
-            .get(opening, (), Wanted::at(at_least), |kept| self.read_sales(opening, partition, kept))
-            .await
+        // The first count of thousands of showings takes seconds. It goes on if the caller gives up, or
+        // each retry would start from nothing.
+        let (state, opening) = (self.clone(), opening.clone());
+        let counting = tokio::spawn(async move {
+            let read = |kept| state.read_sales(&opening, partition, kept);
+            state.sales.get(&opening, (), Wanted::at(at_least), read).await
+        });
+        counting.await.map_err(Problem::internal)?
     }
 
     async fn read_sales(

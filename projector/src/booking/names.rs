@@ -1,6 +1,6 @@
 //! What people call seats, for whoever answers or tells of them.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use tokio::sync::Mutex;
@@ -20,6 +20,8 @@ const SEATS_CACHED: usize = 1_000_000;
 pub struct NamedHall {
     names: Names,
     index: HashMap<SeatId, usize>,
+    /// How many seats each category has.
+    pub categories: BTreeMap<String, u64>,
     /// Kinds, and seats that are not sold at first.
     pub details: SeatDetails,
 }
@@ -28,7 +30,9 @@ impl NamedHall {
     fn of(plan: Plan) -> Self {
         let seats = plan.seating.seats().enumerate();
         let index = seats.map(|(nth, seat)| (seat.seat_guid.clone(), nth)).collect();
-        Self { names: Names::of(&plan), index, details: plan.details }
+        let mut categories = BTreeMap::new();
+        plan.seating.seats().for_each(|seat| *categories.entry(seat.category.clone()).or_default() += 1);
+        Self { names: Names::of(&plan), index, categories, details: plan.details }
     }
 
     /// All seats, in no order.

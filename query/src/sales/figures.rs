@@ -92,22 +92,31 @@ pub(super) fn by_category(
     fares: &Fares,
     of_house: &BTreeSet<SeatId>,
 ) -> Vec<CategoryFigures> {
-    let blocked = hall.details.blocked_at_first().into_iter().map(|seat| (seat, SeatState::Blocked));
-    let states: HashMap<_, _> = blocked.chain(changed.iter().map(|view| (&view.seat, view.state))).collect();
-    let is_kept = |seat: &SeatId| {
-        hall.details.kinds.get(seat) == Some(&SeatKind::House) && !showing.released.contains(seat)
+    let is_kept = |seat: &&SeatId| {
+        hall.details.kinds.get(*seat) == Some(&SeatKind::House) && !showing.released.contains(*seat)
     };
-    let mut all = BTreeMap::<String, Figures>::new();
-    for place in hall.seats().filter_map(|seat| hall.place(seat)) {
-        let figures = all.entry(place.category.clone()).or_default();
-        match states.get(&place.seat).copied().unwrap_or(SeatState::Free) {
-            SeatState::Free if showing.cancelled => figures.blocked += 1,
-            SeatState::Free if is_kept(&place.seat) => figures.kept += 1,
+    // Only the seats that are not simply free are visited: an opening may have millions of others.
+    let kept = hall.details.kinds.keys().filter(is_kept).map(|seat| (seat, SeatState::Free));
+    let blocked = hall.details.blocked_at_first().into_iter().map(|seat| (seat, SeatState::Blocked));
+    let states: HashMap<_, _> =
+        kept.chain(blocked).chain(changed.iter().map(|view| (&view.seat, view.state))).collect();
+    let all_free =
+        |(name, free): (&String, &u64)| (name.clone(), Figures { free: *free, ..Figures::default() });
+    let mut all: BTreeMap<_, _> = hall.categories.iter().map(all_free).collect();
+    for (seat, state) in states {
+        let Some(place) = hall.place(seat) else { continue };
+        let Some(figures) = all.get_mut(&place.category) else { continue };
+        figures.free -= 1;
+        match state {
+            SeatState::Free if is_kept(&seat) => figures.kept += 1,
             SeatState::Free => figures.free += 1,
             SeatState::Held => figures.held += 1,
-            SeatState::Booked => figures.book(fares.of(&place).price, of_house.contains(&place.seat)),
+            SeatState::Booked => figures.book(fares.of(&place).price, of_house.contains(seat)),
             SeatState::Blocked => figures.blocked += 1,
         }
+    }
+    for figures in all.values_mut().filter(|_| showing.cancelled) {
+        figures.blocked += std::mem::take(&mut figures.free) + std::mem::take(&mut figures.kept);
     }
     all.into_iter().map(|(category, figures)| CategoryFigures { category, figures }).collect()
 }

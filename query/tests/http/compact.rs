@@ -153,7 +153,7 @@ async fn only_narrows_the_showings_and_leaves_the_total() {
         assert_eq!(some["seats_left"]["matinee"], all["seats_left"]["matinee"], "{route}");
         assert_eq!(some["seats_left"]["evening"], json!(null), "{route}");
     }
-    read(&format!("sales?only={}", ["a"; 101].join(","))).await.problem(422, "invalid");
+    read(&format!("sales?only={}", ["a"; 101].join(","))).await.problem(400, "malformed");
 }
 
 #[tokio::test]
