@@ -26,6 +26,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from http.client import HTTPConnection
 from pathlib import Path
 from statistics import median, quantiles
@@ -259,7 +260,8 @@ class Deployment:
             views = json.loads(self.get(opening, "/views"))["views"]
             return VIEWS <= {name.replace("-", "_") for name, view in views.items() if view["position"] >= position}
 
-        wait_until(lambda: all(has(*written) for written in self.written.values()), "the views")
+        for written in self.written.values():
+            wait_until(partial(has, *written), "the views")
 
     def cpu_s(self, roles: list[str]) -> float:
         stats = (Path(f"/proc/{self.processes[role].pid}/stat").read_text() for role in roles)
