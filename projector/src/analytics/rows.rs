@@ -1,5 +1,7 @@
 //! Facts as rows, written within the step's transaction.
 
+use serde_json::json;
+use sqlx::types::Json;
 use sqlx::{PgConnection, Row};
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
@@ -27,8 +29,12 @@ pub(super) async fn write(connection: &mut PgConnection, batch: &Batch, mut fact
     }
     // First: a change of halls counts on from those before it.
     sales(connection, partition, &facts).await?;
-    for (opening, setup) in &facts.setups {
-        set_up(connection, partition, opening, setup).await?;
+    let is_showing = |(_, setup): &(OpeningId, Setup)| matches!(setup, Setup::Showing { .. });
+    for setups in facts.setups.chunk_by(|one, next| is_showing(one) && is_showing(next)) {
+        match setups {
+            [one] if !is_showing(one) => set_up(connection, partition, &one.0, &one.1).await?,
+            showings => add_showings(connection, partition, showings).await?,
+        }
     }
     move_checkpoints(connection, &mut facts).await?;
     visitors(connection, partition, &facts).await?;
@@ -41,6 +47,36 @@ pub(super) async fn write(connection: &mut PgConnection, batch: &Batch, mut fact
 
 fn number(partition: Partition) -> i32 {
     partition.cast_signed()
+}
+
+/// One statement for all: a round trip for each of thousands would outlast the time that a step may take.
+async fn add_showings(
+    connection: &mut PgConnection,
+    partition: Partition,
+    setups: &[(OpeningId, Setup)],
+) -> Written {
+    let rows = setups.iter().filter_map(|(opening, setup)| {
+        let Setup::Showing { showing, offset, at } = setup else { return None };
+        Some(json!({
+            "opening": opening, "showing": showing.showing, "title": showing.title, "plan": showing.plan,
+            "starts_at": showing.starts_at.0, "at_offset": signed(*offset), "at": at.0,
+        }))
+    });
+    let insert = sqlx::query(
+        "WITH added AS (
+             SELECT given.*, seats, blocked
+             FROM jsonb_to_recordset($2) AS given (
+                 opening text, showing text, title text, plan text, starts_at bigint, at_offset bigint, at bigint
+             )
+             JOIN analytics.plans USING (opening, plan)
+         ), shown AS (
+             INSERT INTO analytics.showings (opening, partition, showing, title, starts_at, seats, plan)
+             SELECT opening, $1, showing, title, starts_at, seats, plan FROM added ON CONFLICT DO NOTHING
+         )
+         INSERT INTO analytics.sales (opening, partition, at_offset, showing, at, booked, cancelled, blocked)
+         SELECT opening, $1, at_offset, showing, at, 0, 0, blocked FROM added ON CONFLICT DO NOTHING",
+    );
+    insert.bind(number(partition)).bind(Json(rows.collect::<Vec<_>>())).execute(connection).await.map(drop)
 }
 
 async fn set_up(
@@ -68,24 +104,8 @@ async fn set_up(
         .bind(name.as_str())
         .bind(seats)
         .bind(on_sale),
-        Setup::Showing { showing, offset, at } => sqlx::query(
-            "WITH hall AS (SELECT seats, blocked FROM analytics.plans WHERE opening = $1 AND plan = $6),
-                  shown AS (
-                      INSERT INTO analytics.showings (opening, partition, showing, title, starts_at, seats, plan)
-                      SELECT $1, $2, $3, $4, $5, seats, $6 FROM hall ON CONFLICT DO NOTHING
-                  )
-             INSERT INTO analytics.sales
-                 (opening, partition, at_offset, showing, at, booked, cancelled, blocked)
-             SELECT $1, $2, $7, $3, $8, 0, 0, blocked FROM hall ON CONFLICT DO NOTHING",
-        )
-        .bind(opening.as_str())
-        .bind(number(partition))
-        .bind(showing.showing.as_str())
-        .bind(&showing.title)
-        .bind(showing.starts_at.0)
-        .bind(showing.plan.as_str())
-        .bind(signed(*offset))
-        .bind(at.0),
+        // Written by `add_showings`.
+        Setup::Showing { .. } => return Ok(()),
         // A showing keeps its first count of seats, and what a hall adds or takes away counts as
         // unblocked or blocked: so earlier minutes stay as they were.
         Setup::Hall { changed, offset } => sqlx::query(
