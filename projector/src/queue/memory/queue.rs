@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use usher_events::background::{giving_way, sort_spread};
-use usher_events::draw::drawn_order;
+use usher_events::draw::drawn_indices;
 use usher_events::event::{BeaconValue, TicketState};
 use usher_events::ids::{Hash, Ticket};
 use usher_events::ranks::Ranks;
@@ -296,6 +296,8 @@ pub(super) struct Draw {
 
 impl Draw {
     pub(super) fn order(&self) -> Arc<[Ticket]> {
-        drawn_order(&self.seed, &self.root, self.randomness.as_ref(), &self.cohort).into()
+        let indices = drawn_indices(&self.seed, &self.root, self.randomness.as_ref(), &self.cohort);
+        // Collected in place: converting a vector would hold the order twice, at the peak of memory use.
+        indices.into_iter().map(|at| self.cohort[at as usize]).collect()
     }
 }
