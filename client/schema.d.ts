@@ -150,7 +150,7 @@ export interface paths {
         /**
          * Get an opening's status.
          * @description The response is identical for all callers, so a CDN can cache it. The compact form stays small regardless of the
-         *     number of showings.
+         *     number of showings. With more than 500 showings, the status is always compact.
          */
         get: operations["status"];
         /** Schedule an opening. */
@@ -4819,7 +4819,7 @@ export interface components {
              * @example 1250
              */
             serving_number: number;
-            /** @description Always empty in a compact status. */
+            /** @description Empty in a compact status. The status of an opening with more than 500 showings is always compact. */
             showings: components["schemas"]["ShowingDocument"][];
             /**
              * @description Only in a compact status: the version of the list of showings. When it changes, fetch `.../showings`.
@@ -9585,6 +9585,8 @@ export interface operations {
     report: {
         parameters: {
             query?: {
+                /** @description Up to 100 showing ids, separated by commas: list only these in `showings` */
+                only?: string;
                 /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
@@ -9776,6 +9778,8 @@ export interface operations {
     sales: {
         parameters: {
             query?: {
+                /** @description Up to 100 showing ids, separated by commas: list only these in `showings` */
+                only?: string;
                 /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
@@ -9848,6 +9852,8 @@ export interface operations {
             query?: {
                 /** @description `true`: add the number of seats left in each showing */
                 seats_left?: boolean;
+                /** @description Up to 100 showing ids, separated by commas: list only these */
+                only?: string;
                 /** @description An `as_of` token: wait until the view reaches it */
                 after?: string;
             };
