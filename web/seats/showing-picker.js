@@ -31,6 +31,14 @@ function entriesOf(showings, tag) {
   }).sort((a, b) => a.at - b.at);
 }
 
+/** A number matches only where one starts, so that "9" does not find the 29th.
+ * @param {string} word @returns {(text: string) => boolean} */
+function finder(word) {
+  if (!/^\d+$/.test(word)) return (text) => text.includes(word);
+  const number = new RegExp(`(?<!\\d)0*${word}`);
+  return (text) => number.test(text);
+}
+
 export class ShowingPicker {
   /** @type {{words: any, tag: string}} */
   #language = { words: null, tag: "en" };
@@ -111,8 +119,8 @@ export class ShowingPicker {
     let { entries } = this.#index;
     $("picker-filters").hidden = entries.length <= FEW;
     if (entries.length > FEW) {
-      const wanted = folded($("picker-search").value).split(/\s+/);
-      entries = entries.filter(({ text }) => wanted.every((word) => text.includes(word)));
+      const wanted = folded($("picker-search").value).split(/\s+/).map(finder);
+      entries = entries.filter(({ text }) => wanted.every((isIn) => isIn(text)));
       entries = this.#filter("venue", entries, new Intl.Collator(tag, { numeric: true }).compare);
       entries = this.#filter("day", entries, () => 0);
     }
