@@ -31,6 +31,7 @@ use std::collections::HashMap;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 
+use tracing::warn;
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::states::OpeningState;
@@ -339,7 +340,11 @@ impl Presence {
         };
         let held_from = table.promises().review(now);
         if let Some(outlook) = hold(held_from) {
-            table.promises().follow(outlook, now);
+            let mut promises = table.promises();
+            if let Some(until) = promises.new_wait(&outlook) {
+                warn!(%opening, %until, "admissions wait for quiet visitors, and continue by themselves; do not restart");
+            }
+            promises.follow(outlook, now);
         }
     }
 

@@ -112,6 +112,14 @@ impl Promises {
         self.outlook = Some(outlook);
     }
 
+    /// If admissions have begun to wait since the last outlook, when the intervals that they wait for end.
+    pub(super) fn new_wait(&self, outlook: &Outlook) -> Option<Timestamp> {
+        let waited = self.outlook.as_ref().is_some_and(|before| before.held_batch_end.is_some());
+        let last = outlook.held_batch_end.filter(|_| !waited)?;
+        let (second, _) = self.lowest.iter().rfind(|(_, lowest)| **lowest <= last)?;
+        Some(Timestamp((second + 1) * 1_000))
+    }
+
     /// Twice the speed of the last minute, or of the policy if that is higher.
     fn fastest_per_minute(&self, outlook: &Outlook) -> u32 {
         let measured =

@@ -77,6 +77,7 @@ async fn a_sudden_rise_in_capacity_neither_admits_nor_skips_a_quiet_visitor() {
     instance.send(&admit(3, 4_000)).await.expect(201);
     let refused = instance.send(&admit(4, 1)).await.problem(409, "nothing-to-admit");
     assert_eq!(refused["present"], 2);
+    assert!(refused["detail"].as_str().unwrap().contains("quiet interval"), "{refused}");
     for visitor in [last, behind] {
         assert_eq!(instance.send(&enter(&visitor)).await.problem(403, "not-your-turn")["state"], "waiting");
     }

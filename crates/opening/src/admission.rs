@@ -35,7 +35,7 @@ impl Opening {
         if self.seats_for(1, now) == 0 {
             return self.next_unkept(now);
         }
-        if self.waits_for_quiet_visitors(now) {
+        if self.held_batch_end(now).is_some() {
             return None;
         }
         let spaced = self.last_admission_at.map_or(Timestamp::default(), |at| Timestamp(at.0 + BATCH_MS));
@@ -52,11 +52,13 @@ impl Opening {
         before.filter(|before| *before < self.queue.present()).unwrap_or(u32::MAX)
     }
 
-    /// The audit requires the timer to admit everybody whose turn it is, so the whole batch waits.
-    fn waits_for_quiet_visitors(&self, now: Timestamp) -> bool {
+    /// The last number of the next automatic admission, if that waits for a quiet visitor. The audit requires the
+    /// timer to admit everybody whose turn it is, so the whole batch waits.
+    pub(super) fn held_batch_end(&self, now: Timestamp) -> Option<u32> {
         let before = self.before_quiet_visitors();
-        let most = self.allowed(now).min(self.free_slots());
-        (before as usize) < MAX_MEMBERS && before < most && before < self.seats_for(most, now)
+        let most = self.allowed(now).min(self.free_slots()).min(self.queue.present()).min(MAX_MEMBERS as u32);
+        let count = (self.admits() && before < most).then(|| self.seats_for(most, now))?;
+        self.queue.present_numbers().nth(count.checked_sub(1).filter(|last| before <= *last)?)
     }
 
     /// How many the rate allows at `now`: a virtual schedule, as in ITU-T

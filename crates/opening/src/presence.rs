@@ -57,6 +57,8 @@ pub struct Outlook {
     pub is_sold_out: bool,
     /// Whether admissions have stopped for that reason.
     pub waits_for_seats: bool,
+    /// The last number of the next automatic admission, if that waits for a quiet visitor.
+    pub held_batch_end: Option<u32>,
     /// From the policy.
     pub capacity: u32,
     /// From the policy.
@@ -79,6 +81,7 @@ impl Opening {
             opens_at: self.opens_at,
             is_sold_out,
             waits_for_seats: is_sold_out && self.policy.only_while_seats_last,
+            held_batch_end: self.held_batch_end(now),
             capacity: self.policy.capacity,
             admissions_per_minute: self.policy.admissions_per_minute,
             away_after_s: self.policy.away_after_s,

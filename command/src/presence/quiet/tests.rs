@@ -23,6 +23,7 @@ fn million() -> Outlook {
         opens_at: OPENS_AT,
         is_sold_out: false,
         waits_for_seats: false,
+        held_batch_end: None,
         capacity: 200,
         admissions_per_minute: None,
         away_after_s: 600,
@@ -93,6 +94,19 @@ fn admissions_are_held_from_the_lowest_quiet_number_until_its_interval_ends() {
     interval_s(&mut queue, 2_201, at(0));
     let held = [100, 103, 525, 528].map(|second| queue.review(at(second)));
     assert_eq!(held, [Some(2_201), Some(1_000_000), Some(1_000_000), None]);
+}
+
+#[test]
+fn a_wait_is_reported_once_with_the_end_of_the_intervals_in_its_batch() {
+    let mut queue = promises(million());
+    for number in [801, 2_201, 1_000_000] {
+        interval_s(&mut queue, number, at(0));
+    }
+    assert_eq!(queue.new_wait(&million()), None);
+    let held = Outlook { held_batch_end: Some(3_000), ..million() };
+    assert_eq!(queue.new_wait(&held), Some(at(103)));
+    queue.follow(held.clone(), at(1));
+    assert_eq!(queue.new_wait(&held), None);
 }
 
 #[test]

@@ -32,8 +32,10 @@ fn the_timer_waits_for_a_quiet_visitor_and_staff_can_admit_only_those_ahead() {
     let mut line = given(four_in_line()).at(at(1));
     line.opening.hold_admissions_from(Some(2));
     line.when(admit_next()).then_refused(Refusal::NotDue);
+    assert_eq!(line.opening.outlook(at(1)).held_batch_end, Some(2));
     assert_eq!(admission(line.done(admit(1, 2))).admitted, [Admitted { ticket: ANN, number: 1 }]);
     line.opening.hold_admissions_from(Some(3));
+    assert_eq!(line.opening.outlook(at(1)).held_batch_end, None);
     line.when(admit_next()).then(admitted(at(1), &[(BEN, 2)]));
 }
 
