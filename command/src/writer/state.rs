@@ -221,10 +221,10 @@ impl PartitionState {
         }
         let chained = self.openings.entry_ref(opening).or_default();
         chained.fold(fact, seq, chain)?;
-        match &*fact.event {
-            Event::OpeningScheduled(_) => self.halls.share(&mut chained.opening),
-            Event::PlanAdded(added) => self.halls.share_new(&mut chained.opening, &added.name),
-            _ => {}
+        if let Event::PlanAdded(added) = &*fact.event {
+            self.halls.share_new(&mut chained.opening, &added.name);
+        } else if let Event::OpeningScheduled(_) = &*fact.event {
+            self.halls.share(&mut chained.opening);
         }
         Ok(Some(&chained.opening))
     }

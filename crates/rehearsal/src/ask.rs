@@ -150,7 +150,7 @@ pub(super) struct Said {
     #[serde(default)]
     pub(super) next_in_s: Option<u64>,
     #[serde(default)]
-    pub(super) quiet: Option<Quiet>,
+    pub(super) quiet: Option<Box<Quiet>>,
     #[serde(default)]
     pub(super) eta: Option<Eta>,
     #[serde(default)]

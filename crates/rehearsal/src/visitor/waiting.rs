@@ -14,7 +14,7 @@ impl Visitor {
         if is_drawn || state == Some(TicketState::Admitted) {
             self.place_at = Some(now);
         }
-        let news_at = said.quiet.map(|quiet| quiet.news_at);
+        let news_at = said.quiet.as_ref().map(|quiet| quiet.news_at);
         let before = std::mem::replace(&mut self.quiet_news_at, news_at);
         if before.is_some() && before != news_at {
             self.status_at = now;
