@@ -144,7 +144,10 @@ async fn a_command_with_an_api_key_joins_its_callers_trace_and_a_visitors_does_n
 async fn a_collector_that_is_away_holds_up_nobody() {
     let _permit = machine::beside_others().await;
     let mut place = Deployment::new().await;
-    let nobody = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+    // Bound but not listening, so that no other test gets the port.
+    let reserved = tokio::net::TcpSocket::new_v4().unwrap();
+    reserved.bind(([127, 0, 0, 1], 0).into()).unwrap();
+    let nobody = reserved.local_addr().unwrap();
     place.tell(&[
         ("USHER_TRACE__OTLP_ENDPOINT", format!("http://{nobody}")),
         ("USHER_TRACE__SAMPLE_RATIO", "1".to_owned()),

@@ -9,7 +9,7 @@ use axum::extract::Request;
 use axum::middleware::{Next, from_fn};
 use futures::stream::{FuturesUnordered, StreamExt};
 use serde_json::json;
-use tokio::net::TcpListener;
+use tokio::net::{TcpListener, TcpSocket};
 use tokio::sync::oneshot;
 use usher_command::http::Forwarder;
 use usher_command::writer::Owner;
@@ -39,6 +39,14 @@ impl Deref for Served {
     fn deref(&self) -> &Instance {
         &self.instance
     }
+}
+
+/// An address that refuses connections. The socket keeps other tests from getting its port.
+pub(crate) fn refusing_address() -> (TcpSocket, String) {
+    let socket = TcpSocket::new_v4().unwrap();
+    socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
+    let address = format!("http://{}", socket.local_addr().unwrap());
+    (socket, address)
 }
 
 /// Instance `node` of those that share `log`, answering on the loopback.
@@ -196,9 +204,8 @@ async fn after_a_handover_the_former_owner_passes_on() {
 #[tokio::test]
 async fn an_owner_that_cannot_be_reached_is_503_and_the_caller_may_come_again() {
     let log = SimulatedLog::new(PARTITIONS);
-    // Bound and let go: nobody listens there.
-    let gone = TcpListener::bind("127.0.0.1:0").await.unwrap().local_addr().unwrap();
-    let owner = at(&log, 0, &format!("http://{gone}"), TIMEOUT);
+    let (_reserved, gone) = refusing_address();
+    let owner = at(&log, 0, &gone, TIMEOUT);
     let other = at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
     owner.own_everything().await;
     other.sees_another_owner().await;

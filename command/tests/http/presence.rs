@@ -1,6 +1,5 @@
 //! Who is there, who fell silent and who is back.
 
-use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -13,7 +12,7 @@ use tokio::net::TcpListener;
 use usher_log::simulated::SimulatedLog;
 
 use crate::http::calls::{Call, OPERATOR, Visitor, post, visitor};
-use crate::http::forwarding::{TIMEOUT, at, owner_and_other};
+use crate::http::forwarding::{TIMEOUT, at, owner_and_other, refusing_address};
 use crate::http::instance::{Instance, PARTITIONS};
 use crate::http::scenes::{CONCERT, admit, enter, join, leave, opening, present};
 
@@ -177,8 +176,8 @@ async fn heartbeats_of_a_moment_go_to_their_owner_together() {
 #[tokio::test]
 async fn a_heartbeat_whose_owner_cannot_be_reached_may_come_again() {
     let log = SimulatedLog::new(PARTITIONS);
-    let gone: SocketAddr = TcpListener::bind("127.0.0.1:0").await.unwrap().local_addr().unwrap();
-    for address in [format!("http://{gone}"), "nowhere at all".to_owned()] {
+    let (_reserved, gone) = refusing_address();
+    for address in [gone, "nowhere at all".to_owned()] {
         let owner = at(&log, 0, &address, TIMEOUT);
         let other = at(&log, 1, "http://127.0.0.1:1", TIMEOUT);
         owner.own_everything().await;

@@ -22,6 +22,7 @@ use usher_projector::webhooks::{Dispatcher, Outbox, Receiver, RetryPolicy};
 
 use crate::history::Fact;
 use crate::outbox::{Corner, SECRET, receivers};
+use crate::own_redis::free_port;
 use crate::stage::until;
 use crate::told::*;
 
@@ -222,9 +223,7 @@ async fn a_receiver_that_is_slow_gets_each_in_order() {
 #[tokio::test]
 async fn a_receiver_that_is_away_gets_each_in_order_when_it_is_back() {
     for corner in Corner::all().await {
-        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let address = listener.local_addr().unwrap();
-        drop(listener);
+        let address = format!("127.0.0.1:{}", free_port());
         let receivers = receivers(&format!("http://{address}/hook"));
         let outbox = corner.open(&receivers).await;
         apply(&*outbox, &two_openings(), 4).await;

@@ -1,8 +1,9 @@
 //! What becomes of appended records.
 
-use std::net::TcpListener;
+use std::sync::LazyLock;
 use std::time::Duration;
 
+use tokio::net::TcpSocket;
 use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::record::MAX_RECORD_BYTES;
 use usher_log::{AppendError, Log, ReadError};
@@ -89,9 +90,14 @@ async fn a_partition_that_does_not_exist_is_refused_for_good() {
     assert!(matches!(log.end(1).await, Err(ReadError::Terminal(_))));
 }
 
-/// A log whose broker is not there: the port is free, nobody listens.
+/// A log whose broker is not there. The socket stays bound, so that no other test gets its port.
 fn unreachable(message_timeout: Duration) -> KafkaLog {
-    let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    static RESERVED: LazyLock<TcpSocket> = LazyLock::new(|| {
+        let socket = TcpSocket::new_v4().unwrap();
+        socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
+        socket
+    });
+    let port = RESERVED.local_addr().unwrap().port();
     let config = KafkaConfig { message_timeout, ..KafkaConfig::new(&format!("127.0.0.1:{port}")) };
     KafkaLog::new(config).unwrap()
 }
