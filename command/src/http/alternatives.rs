@@ -15,7 +15,7 @@ const AHEAD: Duration = Duration::from_secs(5);
 
 /// Who looks for other seats, beside the writers and those who answer: one at
 /// a time, in a thread of its own.
-#[derive(Debug, Clone)]
+#[derive(Debug)]
 pub(super) struct Alternatives {
     /// Until when the time is used up that searches may take.
     used_until: Arc<Mutex<Instant>>,

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use serde::Deserialize;
@@ -13,29 +12,26 @@ use usher_opening::{Best, Command, Relax};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::alternatives::Alternatives;
 use super::callers::{Extender, Holder};
 use super::openapi::HoldAnswer;
 use super::tickets::Nothing;
-use super::{CommandState, Shared, answer};
+use super::{Shared, answer};
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {
-    let choosing = OpenApiRouter::new().routes(routes!(hold, swap, release));
-    choosing.layer(Extension(Alternatives::new())).routes(routes!(extend))
+    OpenApiRouter::new().routes(routes!(hold, swap, release)).routes(routes!(extend))
 }
 
 /// Has the opening's writer decide on a choice of seats. Where they cannot be
 /// had, the answer names others if there is time to look for them.
 async fn choose(
-    state: &CommandState,
-    alternatives: &Alternatives,
+    state: &Shared,
     opening: OpeningId,
     (id, actor): (Option<CommandId>, Actor),
     command: Command,
 ) -> Result<Response, Problem> {
     let partition = state.writers.partition_of(&opening);
     let reply = match state.ask(&opening, id, actor, command)?.await {
-        Ok(reply) => Ok(alternatives.look_for(reply).await),
+        Ok(reply) => Ok(state.alternatives.look_for(reply).await),
         overloaded => overloaded,
     };
     answer::respond(&opening, partition, reply)
@@ -120,7 +116,6 @@ struct BestBody {
 )]
 async fn hold(
     State(state): State<Shared>,
-    Extension(alternatives): Extension<Alternatives>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     Holder { ticket, actor }: Holder,
     Json(body): Json<HoldBody>,
@@ -138,7 +133,7 @@ async fn hold(
         }
         _ => return Err(Problem::invalid("seats", "expected `seats` or `best`, and not both")),
     };
-    choose(&state, &alternatives, opening, (None, actor), command).await
+    choose(&state, opening, (None, actor), command).await
 }
 
 /// A hold's new seats.
@@ -184,7 +179,6 @@ struct SwapBody {
 )]
 async fn swap(
     State(state): State<Shared>,
-    Extension(alternatives): Extension<Alternatives>,
     Path((opening, hold)): Path<(OpeningId, HoldId)>,
     Holder { ticket, actor }: Holder,
     IdempotencyKey(id): IdempotencyKey,
@@ -193,7 +187,7 @@ async fn swap(
     let SwapBody { seats, wheelchair, ticket_types } = body;
     let command =
         Command::Swap { hold, ticket, seats, wheelchair, ticket_types: ticket_types.unwrap_or_default() };
-    answer::as_change(choose(&state, &alternatives, opening, (Some(id), actor), command).await)
+    answer::as_change(choose(&state, opening, (Some(id), actor), command).await)
 }
 
 /// Release a hold.

@@ -26,11 +26,12 @@ mod showings;
 mod sources;
 mod tickets;
 
+use std::ops::Deref;
 use std::sync::Arc;
 
+use axum::Router;
 use axum::middleware::from_fn_with_state;
 use axum::response::Response;
-use axum::{Extension, Router};
 use usher_events::ids::{Actor, CommandId, OpeningId};
 use usher_events::time::Timestamp;
 use usher_http::auth::Keys;
@@ -47,6 +48,7 @@ pub use forward::Forwarder;
 pub use openings::schedule_as;
 pub use rate_limit::JoinRateLimits;
 
+use alternatives::Alternatives;
 use forward::Forwarding;
 use relay::Relay;
 use usher_opening::{Command, Request};
@@ -76,7 +78,24 @@ pub struct CommandState {
 }
 
 /// What each request is given: one handle, instead of one for each part.
-type Shared = Arc<CommandState>;
+type Shared = Arc<RouteState>;
+
+/// The caller's state, and what the routes add to it. As layers, these would cost allocations on every request.
+#[derive(Debug)]
+struct RouteState {
+    command: CommandState,
+    alternatives: Alternatives,
+    /// None if there are no other instances.
+    relay: Option<Relay>,
+}
+
+impl Deref for RouteState {
+    type Target = CommandState;
+
+    fn deref(&self) -> &CommandState {
+        &self.command
+    }
+}
 
 impl CommandState {
     /// Has the opening's writer decide, and answers when it is durable. `id`
@@ -158,26 +177,17 @@ pub fn described() -> OpenApi {
 /// The routes of commands. With a `forwarder`, requests for partitions of
 /// other instances are passed on to them.
 pub fn router(state: CommandState, forwarder: Option<Forwarder>) -> (Router, OpenApi) {
-    let (router, mut openapi) = routes().with_state(Arc::new(state.clone())).split_for_parts();
+    let relay = forwarder.clone().map(Relay::new);
+    let shared = RouteState { command: state.clone(), alternatives: Alternatives::new(), relay };
+    let (router, mut openapi) = routes().with_state(Arc::new(shared)).split_for_parts();
     openapi::complete(&mut openapi);
-    let limits = state.join_rates;
     // A layer costs something on each request: there are those that do something.
     let router = match usher_trace::is_on() {
         true => router.layer(axum::middleware::from_fn(in_callers_trace)),
         false => router,
     };
-    // Joins are counted where they are decided: each once, whichever way it came.
-    let router = match limits.limit_openings() {
-        true => router.layer(from_fn_with_state(Arc::clone(&limits), rate_limit::by_opening)),
-        false => router,
-    };
-    let router = match limits.limit_addresses() {
-        true => router.layer(from_fn_with_state(limits, rate_limit::by_address)),
-        false => router,
-    };
     let router = match forwarder {
         Some(forwarder) => {
-            let router = router.layer(Extension(Relay::new(forwarder.clone())));
             let forwarding = Forwarding { writers: state.writers, keys: state.keys, forwarder };
             router.layer(from_fn_with_state(Arc::new(forwarding), forward::to_owner))
         }

@@ -6,23 +6,24 @@ mod rate;
 mod shares;
 mod unlisted;
 
+use std::convert::Infallible;
 use std::net::IpAddr;
 use std::num::NonZeroU32;
-use std::sync::Arc;
 
-use axum::extract::{ConnectInfo, MatchedPath, Request, State};
-use axum::http::{HeaderMap, Method, StatusCode};
-use axum::middleware::Next;
-use axum::response::Response;
+use axum::extract::{ConnectInfo, FromRequestParts};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, HeaderName, HeaderValue};
+use axum::response::{IntoResponse, IntoResponseParts, Response, ResponseParts};
 use governor::Quota;
 use governor::clock::DefaultClock;
 use origin::Origin;
-use rate::Rate;
+use rate::{Left, Rate};
 use shares::Shares;
 use unlisted::Unlisted;
 use usher_http::peer::{Peer, Proxies};
+use usher_http::problem::Problem;
 
-use super::{forward, tickets};
+use super::{Shared, forward};
 
 /// Those who are too many are a crowd: over so many seconds
 /// more they are told to come again, or they would be as many again.
@@ -99,12 +100,42 @@ impl JoinRateLimits {
         self.unlisted.refusals()
     }
 
-    pub(super) fn limit_addresses(&self) -> bool {
-        self.by_address.is_some()
+    /// Counts a join against its address, and then against its opening. An instance that forwarded it names the
+    /// address.
+    fn count(&self, request: &Parts, allowance: &mut Allowance) -> Result<(), Problem> {
+        if let Some(&ConnectInfo(Peer(peer))) = request.extensions.get()
+            && let Some((rate, left)) = self.take_of_address(peer, &request.headers)
+        {
+            allowance.add(rate, left)?;
+        }
+        if let Some(rate) = &self.by_opening
+            && let Some(opening) = forward::opening_of(&request.uri)
+        {
+            allowance.add(rate, rate.take(&opening))?;
+        }
+        Ok(())
     }
 
-    pub(super) fn limit_openings(&self) -> bool {
-        self.by_opening.is_some()
+    /// The limit that applies to a join from `peer`, if any, and what is left of it afterwards.
+    fn take_of_address(&self, peer: IpAddr, headers: &HeaderMap) -> Option<(&Rate, Left)> {
+        let rate = match self.by_address.as_ref()? {
+            ByAddress::Usual(shares) => {
+                return shares.take(Origin::of(&self.proxies, peer, headers), &self.unlisted);
+            }
+            ByAddress::Configured(rate) => rate,
+        };
+        let client = self.proxies.client(peer, headers);
+        let asks_for_others = client == peer && origin::asks_for_others(headers);
+        let left = rate.take(&household(client));
+        // Nobody comes from the Internet with a private address.
+        if left.wait.is_some() && (asks_for_others || origin::is_private(client)) {
+            self.unlisted.refused(client);
+        }
+        // A stranger may say so, too, and harms nobody but themselves.
+        if asks_for_others && (left.wait.is_some() || origin::is_private(peer)) {
+            self.unlisted.met(peer);
+        }
+        Some((rate, left))
     }
 }
 
@@ -119,58 +150,40 @@ fn household(address: IpAddr) -> [u8; 8] {
     kept
 }
 
-fn is_join(request: &Request) -> bool {
-    let path = request.extensions().get::<MatchedPath>();
-    *request.method() == Method::PUT && path.is_some_and(|path| path.as_str() == tickets::PATH)
+/// A join that is within the rate limits. As part of a response, it adds their `RateLimit` headers.
+///
+/// Joins are counted where they are decided: each once, whichever instance it came to.
+#[derive(Debug, Default)]
+pub(super) struct Allowance(Vec<[(HeaderName, HeaderValue); 2]>);
+
+impl Allowance {
+    fn add(&mut self, rate: &Rate, left: Left) -> Result<(), Problem> {
+        self.0.extend(rate.headers(left));
+        left.wait.map_or(Ok(()), |wait| Err(rate.refusal(wait)))
+    }
 }
 
-/// Takes so many joins from one address. An instance that passed one on says
-/// whose it is.
-pub(super) async fn by_address(
-    State(limits): State<Arc<JoinRateLimits>>,
-    request: Request,
-    next: Next,
-) -> Response {
-    let (Some(by_address), true) = (&limits.by_address, is_join(&request)) else {
-        return next.run(request).await;
-    };
-    let Some(&ConnectInfo(Peer(peer))) = request.extensions().get() else { return next.run(request).await };
-    match by_address {
-        ByAddress::Configured(rate) => {
-            let client = limits.proxies.client(peer, request.headers());
-            let asks_for_others = client == peer && origin::asks_for_others(request.headers());
-            let left = rate.take(&household(client));
-            // Nobody comes from the Internet with a private address.
-            if left.wait.is_some() && (asks_for_others || origin::is_private(client)) {
-                limits.unlisted.refused(client);
-            }
-            let answer = rate.answer(left, request, next).await;
-            // A stranger may say so, too, and harms nobody but themselves.
-            let harms = origin::is_private(peer) || answer.status() == StatusCode::TOO_MANY_REQUESTS;
-            if asks_for_others && harms {
-                limits.unlisted.met(peer);
-            }
-            answer
-        }
-        ByAddress::Usual(shares) => {
-            let origin = Origin::of(&limits.proxies, peer, request.headers());
-            shares.pass(origin, &limits.unlisted, request, next).await
+impl FromRequestParts<Shared> for Allowance {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, state: &Shared) -> Result<Self, Response> {
+        let mut allowance = Self::default();
+        match state.join_rates.count(parts, &mut allowance) {
+            Ok(()) => Ok(allowance),
+            Err(problem) => Err((allowance, problem).into_response()),
         }
     }
 }
 
-/// Takes so many joins into one opening.
-pub(super) async fn by_opening(
-    State(limits): State<Arc<JoinRateLimits>>,
-    request: Request,
-    next: Next,
-) -> Response {
-    match &limits.by_opening {
-        Some(rate) if is_join(&request) => match forward::opening_of(request.uri()) {
-            Some(opening) => rate.pass(&opening, request, next).await,
-            None => next.run(request).await,
-        },
-        _ => next.run(request).await,
+impl IntoResponseParts for Allowance {
+    type Error = Infallible;
+
+    fn into_response_parts(self, mut response: ResponseParts) -> Result<ResponseParts, Infallible> {
+        // The last limit comes first: it is the one that refused, if any did.
+        for (name, value) in self.0.into_iter().rev().flatten() {
+            response.headers_mut().append(name, value);
+        }
+        Ok(response)
     }
 }
 
@@ -180,7 +193,7 @@ mod tests {
 
     #[test]
     fn no_limit_is_what_somebody_says_and_not_what_holds_when_nobody_does() {
-        let limits = |said| JoinRateLimits::new(said, 0, Proxies::default()).limit_addresses();
+        let limits = |said| JoinRateLimits::new(said, 0, Proxies::default()).by_address.is_some();
         assert_eq!([None, Some(0), Some(1)].map(limits), [true, false, true]);
     }
 

@@ -1,6 +1,5 @@
 //! Joining, leaving, presence, entering.
 
-use axum::Extension;
 use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::Response;
@@ -19,12 +18,9 @@ use super::callers::{Owner, OwnerOrOperator, VisitKeeper};
 use super::heartbeats::{self, Accepts, Heard};
 use super::joining::{self, SourceAddress};
 use super::openapi::{EntryAnswer, PresenceAnswer, TicketAnswer};
-use super::relay::Relay;
+use super::rate_limit::Allowance;
 use super::{CommandState, Shared, answer, problems, sources};
 use crate::writer::Reply;
-
-/// The route of joining.
-pub(super) const PATH: &str = "/v1/openings/{opening}/tickets/{ticket}";
 
 pub(super) fn routes() -> OpenApiRouter<Shared> {
     OpenApiRouter::new()
@@ -82,21 +78,27 @@ struct JoinBody {
 )]
 async fn join(
     State(state): State<Shared>,
-    Path((opening, ticket)): Path<(OpeningId, Ticket)>,
+    allowance: Allowance,
     address: SourceAddress,
-    Json(body): Json<JoinBody>,
-) -> Result<Response, Problem> {
-    let person = match body.claim {
-        Some(claim) => {
-            // In a box: most join without one, and would wait with room for it.
-            let person =
-                Box::pin(state.claims.verify(claim.expose_secret(), &opening, Timestamp::now())).await;
-            Some(person.map_err(problems::claim_refused)?)
-        }
-        None => None,
+    path: Result<Path<(OpeningId, Ticket)>, Problem>,
+    body: Result<Json<JoinBody>, Problem>,
+) -> (Allowance, Result<Response, Problem>) {
+    // An invalid join counts too, so its response also has the rate limit headers.
+    let joining = async {
+        let (Path((opening, ticket)), Json(body)) = (path?, body?);
+        let person = match body.claim {
+            Some(claim) => {
+                // In a box: most join without one, and would wait with room for it.
+                let person =
+                    Box::pin(state.claims.verify(claim.expose_secret(), &opening, Timestamp::now())).await;
+                Some(person.map_err(problems::claim_refused)?)
+            }
+            None => None,
+        };
+        let reply = joining::join(&state, &opening, ticket, person.as_ref(), address).await?;
+        answer::respond(&opening, state.writers.partition_of(&opening), reply)
     };
-    let reply = joining::join(&state, &opening, ticket, person.as_ref(), address).await?;
-    answer::respond(&opening, state.writers.partition_of(&opening), reply)
+    (allowance, joining.await)
 }
 
 /// Leave the queue permanently, or remove a visitor from it.
@@ -184,16 +186,13 @@ async fn join_waitlist(
 async fn presence(
     State(state): State<Shared>,
     Path((opening, ticket)): Path<(OpeningId, Ticket)>,
-    relay: Option<Extension<Relay>>,
     Owner(_actor): Owner,
     Query(accepts): Query<Accepts>,
     headers: HeaderMap,
     Json(Nothing {}): Json<Nothing>,
 ) -> Result<Response, Problem> {
-    let heard = match (heartbeats::heard(&state.writers, &opening, &ticket, accepts).await, relay) {
-        (Heard::Elsewhere, Some(Extension(relay))) => {
-            relay.tell(&state.writers, opening, accepts, &headers).await?
-        }
+    let heard = match (heartbeats::heard(&state.writers, &opening, &ticket, accepts).await, &state.relay) {
+        (Heard::Elsewhere, Some(relay)) => relay.tell(&state.writers, opening, accepts, &headers).await?,
         (heard, _) => heard,
     };
     heartbeats::respond(&ticket, heard)

@@ -5,10 +5,7 @@ use std::hash::{BuildHasher, Hash};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use axum::extract::Request;
-use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
+use axum::http::{HeaderName, HeaderValue, StatusCode};
 use governor::clock::{Clock, DefaultClock};
 use governor::middleware::StateInformationMiddleware;
 use governor::state::keyed::HashMapStateStore;
@@ -90,22 +87,7 @@ impl<C: Clock> Rate<C> {
         }
     }
 
-    /// Takes a request, or refuses it.
-    pub(super) async fn pass(&self, whose: &impl Hash, request: Request, next: Next) -> Response {
-        self.answer(self.take(whose), request, next).await
-    }
-
-    /// The same when it is known what is `left`.
-    pub(super) async fn answer(&self, left: Left, request: Request, next: Next) -> Response {
-        let mut response = match left.wait {
-            None => next.run(request).await,
-            Some(wait) => self.refusal(wait).into_response(),
-        };
-        self.tell(left, response.headers_mut());
-        response
-    }
-
-    fn refusal(&self, wait: Duration) -> Problem {
+    pub(super) fn refusal(&self, wait: Duration) -> Problem {
         let later = Duration::from_secs(u64::from(rand::random::<u32>()) % (self.spread_s + 1));
         Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-joins", "Join rate limit exceeded")
             .detail(format!(
@@ -121,18 +103,14 @@ impl<C: Clock> Rate<C> {
     /// header fields has it: `a` may come within `w` seconds. Earlier drafts call
     /// it `r`, and `t` is when all of it is there again; who knows neither
     /// ignores it.
-    fn tell(&self, left: Left, headers: &mut HeaderMap) {
+    pub(super) fn headers(&self, left: Left) -> Option<[(HeaderName, HeaderValue); 2]> {
         let most = self.quota.burst_size().get();
         let all = up(self.quota.replenish_interval() * (most - left.joins.min(most)));
         let policy = format!("\"{}\";q={most};w={}", self.name, self.window_s);
         let more = up(left.wait.unwrap_or_else(|| self.quota.replenish_interval()));
         let (left, more, all) = (left.joins, more.as_secs(), all.as_secs());
         let now = format!("\"{}\";a={left};w={more};r={left};t={all}", self.name);
-        for (name, text) in [(POLICY, policy), (LEFT, now)] {
-            if let Ok(value) = HeaderValue::from_str(&text) {
-                headers.append(name, value);
-            }
-        }
+        Some([(POLICY, policy.try_into().ok()?), (LEFT, now.try_into().ok()?)])
     }
 }
 
@@ -145,6 +123,8 @@ fn up(wait: Duration) -> Duration {
 mod tests {
     use std::num::NonZeroU32;
 
+    use axum::http::HeaderMap;
+    use axum::response::IntoResponse;
     use governor::clock::FakeRelativeClock;
 
     use super::*;
@@ -174,11 +154,10 @@ mod tests {
     #[test]
     fn the_headers_say_the_limit_and_what_is_left_of_it() {
         let (rate, _) = sixty();
-        let mut headers = HeaderMap::new();
         for _ in 0..3 {
             rate.take(&"here");
         }
-        rate.tell(rate.take(&"here"), &mut headers);
+        let headers = HeaderMap::from_iter(rate.headers(rate.take(&"here")).unwrap());
         assert_eq!(headers[POLICY], "\"address\";q=60;w=60");
         assert_eq!(headers[LEFT], "\"address\";a=56;w=1;r=56;t=4");
     }

@@ -7,9 +7,6 @@ use std::net::IpAddr;
 use std::num::NonZeroU32;
 use std::sync::Once;
 
-use axum::extract::Request;
-use axum::middleware::Next;
-use axum::response::Response;
 use governor::Quota;
 use governor::clock::DefaultClock;
 use tracing::warn;
@@ -56,15 +53,9 @@ impl Shares {
         }
     }
 
-    /// Takes a join, or refuses it. What there may be to set is logged once: a
-    /// flood is not a line for each join.
-    pub(super) async fn pass(
-        &self,
-        origin: Origin,
-        unlisted: &Unlisted,
-        request: Request,
-        next: Next,
-    ) -> Response {
+    /// Counts a join: returns the limit that applies, if any, and what is left of it. What there may be to set is
+    /// logged once: a flood is not a line for each join.
+    pub(super) fn take(&self, origin: Origin, unlisted: &Unlisted) -> Option<(&Rate, Left)> {
         match origin {
             Origin::Visitor(address) => {
                 let (rate, left) = self.of_visitor(address);
@@ -74,7 +65,7 @@ impl Shares {
                             `limits.joins_per_address_per_minute`");
                     });
                 }
-                rate.answer(left, request, next).await
+                Some((rate, left))
             }
             Origin::Crowd(address) => {
                 let left = self.networks.take(&network(address));
@@ -84,7 +75,7 @@ impl Shares {
                 if left.wait.is_some() {
                     unlisted.refused(address);
                 }
-                self.networks.answer(left, request, next).await
+                Some((&self.networks, left))
             }
             Origin::Unnamed(address) => {
                 if !self.unnamed.is_completed()
@@ -95,7 +86,7 @@ impl Shares {
                             proxy, configure it to send `X-Forwarded-For`");
                     });
                 }
-                next.run(request).await
+                None
             }
         }
     }
