@@ -71,7 +71,10 @@ impl After {
         let partition = state.partition_of(opening);
         state.filled(partition, views).await?;
         let position = self.position(partition);
-        state.wait_for(partition, position, views).await?;
+        if position > 0 {
+            // Boxed, because most requests do not wait.
+            Box::pin(state.wait_for(partition, position, views)).await?;
+        }
         Ok((partition, position))
     }
 }

@@ -104,16 +104,20 @@ impl<V> Slot<V> {
         if let Some(kept) = self.good(wanted) {
             return Ok(kept);
         }
-        let _reading = self.reading.lock().await;
-        if let Some(kept) = self.good(wanted) {
-            return Ok(kept);
-        }
-        // Before the read: a change during it makes the answer old at once.
-        let (seen, read_at) = (self.changes.load(Ordering::Relaxed), Instant::now());
-        let (value, position) = read(self.kept()).await?;
-        let kept = Arc::new(Cached { value, position, read_at, seen });
-        *self.kept.write().unwrap_or_else(PoisonError::into_inner) = Some(Arc::clone(&kept));
-        Ok(kept)
+        // Boxed, so that the many requests that hit the cache do not allocate and copy a read's state.
+        Box::pin(async {
+            let _reading = self.reading.lock().await;
+            if let Some(kept) = self.good(wanted) {
+                return Ok(kept);
+            }
+            // Before the read: a change during it makes the answer old at once.
+            let (seen, read_at) = (self.changes.load(Ordering::Relaxed), Instant::now());
+            let (value, position) = read(self.kept()).await?;
+            let kept = Arc::new(Cached { value, position, read_at, seen });
+            *self.kept.write().unwrap_or_else(PoisonError::into_inner) = Some(Arc::clone(&kept));
+            Ok(kept)
+        })
+        .await
     }
 
     /// Whether somebody asked for it lately.

@@ -151,7 +151,7 @@ impl Parts {
         let _one_for_all = slot.looking.lock().await;
         let looked_at = slot.known().looked_at;
         if looked_at.is_none_or(|at| at.elapsed() >= JUST_NOW) {
-            self.look_at(partition).await;
+            Box::pin(self.look_at(partition)).await;
         }
         self.rebuild_guard.check(partition, views)
     }
