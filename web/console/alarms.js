@@ -61,8 +61,8 @@ function stuck(evening) {
   return flowing.buckets.slice(-STUCK_S / flowing.bucket_s - 1).every(({ admitted }) => admitted === 0) && {
     name: "stuck",
     says: say("Nobody has been let in for 2 minutes.", "2분째 아무도 입장하지 못하고 있습니다."),
-    more: say(`${people(status.waiting)} in line, room for ${free}. After a sudden speed-up, admissions wait up to 9 minutes for pages to check in.`,
-      `${people(status.waiting)}이 기다리고, 안에는 ${free}자리가 비어 있습니다. 입장 속도를 갑자기 높이면 대기 화면이 다시 접속할 때까지 최대 9분 동안 입장이 멈춥니다.`),
+    more: say(`${people(status.waiting)} in line, room for ${free}. After a sudden speed-up, admissions can wait up to 9 minutes for pages to check in.`,
+      `${people(status.waiting)}이 기다리고, 안에는 ${free}자리가 비어 있습니다. 입장 속도를 갑자기 높이면 대기 화면이 다시 접속할 때까지 최대 9분 동안 입장이 늦어질 수 있습니다.`),
   };
 }
 

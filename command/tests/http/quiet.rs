@@ -66,7 +66,7 @@ async fn only_a_client_that_asks_gets_a_quiet_interval_and_through_any_instance(
 }
 
 #[tokio::test]
-async fn a_sudden_rise_in_capacity_neither_admits_nor_skips_a_quiet_visitor() {
+async fn a_sudden_rise_in_capacity_admits_those_ahead_of_a_quiet_visitor_and_skips_nobody() {
     let instance = Instance::new().await;
     let (last, _) = quiet_visitor(&instance).await;
     let behind = visitor('b');
@@ -74,8 +74,9 @@ async fn a_sudden_rise_in_capacity_neither_admits_nor_skips_a_quiet_visitor() {
     let capacity = patch(format!("{CONCERT}/policy")).by(OPERATOR).key(1).json(&json!({"capacity": 5_000}));
     instance.send(&capacity).await.expect(200);
     instance.send(&post(format!("{CONCERT}/resume")).by(OPERATOR).key(2)).await.expect(200);
-    instance.send(&admit(3, 4_000)).await.expect(201);
-    let refused = instance.send(&admit(4, 1)).await.problem(409, "nothing-to-admit");
+    let ahead = put(format!("{CONCERT}/tickets/{AHEAD:064x}"));
+    repeat(&instance, &ahead, |told| told["state"] == "admitted").await;
+    let refused = instance.send(&admit(3, 1)).await.problem(409, "nothing-to-admit");
     assert_eq!(refused["present"], 2);
     assert!(refused["detail"].as_str().unwrap().contains("quiet interval"), "{refused}");
     for visitor in [last, behind] {

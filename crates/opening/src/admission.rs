@@ -35,7 +35,7 @@ impl Opening {
         if self.seats_for(1, now) == 0 {
             return self.next_unkept(now);
         }
-        if self.held_batch_end(now).is_some() {
+        if self.before_quiet_visitors() == 0 {
             return None;
         }
         let spaced = self.last_admission_at.map_or(Timestamp::default(), |at| Timestamp(at.0 + BATCH_MS));
@@ -52,8 +52,7 @@ impl Opening {
         before.filter(|before| *before < self.queue.present()).unwrap_or(u32::MAX)
     }
 
-    /// The last number of the next automatic admission, if that waits for a quiet visitor. The audit requires the
-    /// timer to admit everybody whose turn it is, so the whole batch waits.
+    /// The last number that could be admitted now, if a quiet visitor holds it back.
     pub(super) fn held_batch_end(&self, now: Timestamp) -> Option<u32> {
         let before = self.before_quiet_visitors();
         let most = self.allowed(now).min(self.free_slots()).min(self.queue.present()).min(MAX_MEMBERS as u32);
@@ -92,7 +91,7 @@ impl Opening {
             return Err(Refusal::NotDue);
         }
         let count = self.seats_for(self.allowed(now).min(self.free_slots()), now);
-        let admitted = self.first_present(count);
+        let admitted = self.first_present(count.min(self.before_quiet_visitors()));
         if admitted.is_empty() {
             return Err(Refusal::NotDue);
         }

@@ -57,7 +57,7 @@ pub struct Outlook {
     pub is_sold_out: bool,
     /// Whether admissions have stopped for that reason.
     pub waits_for_seats: bool,
-    /// The last number of the next automatic admission, if that waits for a quiet visitor.
+    /// The last number that could be admitted now, if a quiet visitor holds it back.
     pub held_batch_end: Option<u32>,
     /// From the policy.
     pub capacity: u32,

@@ -73,8 +73,8 @@ impl Sale {
         self.pace.next_at = event.next_admission_at;
     }
 
-    /// Staff may admit during a pause, and beyond the rate and the seats that are left. The timer admits exactly
-    /// as many as it can.
+    /// Staff may admit during a pause, and beyond the rate and the seats that are left. The timer may admit
+    /// fewer than fit, because it stops at a quiet visitor, whom the log does not show.
     fn check_admission_size(&mut self, check: &mut Check<'_>, event: &VisitorsAdmitted) {
         let (count, admits) = (event.admitted.len(), [OpeningState::Open, OpeningState::Draining]);
         check.require(count > 0, "at least one visitor");
@@ -96,10 +96,6 @@ impl Sale {
         let free = (self.policy.capacity as usize).saturating_sub(self.tickets.slots.len());
         let most = self.seats_for(allowed.min(free).min(MAX_MEMBERS), check.at);
         check.require(count <= most, "a free seat for each visitor, under `only_while_seats_last`");
-        // An event has one deadline, so it ends where the waitlist begins or ends.
-        let next = self.tickets.present.values().take(most);
-        let due = next.take_while(|at| self.tickets.list[**at].is_waitlisted == event.waitlist).count();
-        check.require(count == due, "everybody whose turn it is");
     }
 
     fn admit(&mut self, check: &mut Check<'_>, event: &VisitorsAdmitted, ticket: Ticket, told: u32) {
