@@ -18,9 +18,7 @@ const STEP_RECORDS: usize = 4_096;
 /// Steps that wait to be applied, beside the one that is applied.
 const STEPS_AHEAD: usize = 1;
 
-/// While few records come at a time, they are read so often: a step costs
-/// something however small it is.
-const READ_EVERY: Duration = Duration::from_millis(2);
+/// A read of fewer records is followed by a pause: a step costs something however small it is.
 const FEW: usize = 512;
 
 /// Some records, and the step that they make.
@@ -36,9 +34,9 @@ pub(crate) struct Ahead {
 }
 
 impl Ahead {
-    pub(crate) fn read(log: &Arc<dyn Log>, partition: Partition, from: Checkpoint) -> Self {
+    pub(crate) fn read(log: &Arc<dyn Log>, partition: Partition, from: Checkpoint, every: Duration) -> Self {
         let (sender, steps) = mpsc::channel(STEPS_AHEAD);
-        let reading = read(Arc::clone(log), partition, from, sender);
+        let reading = read(Arc::clone(log), partition, from, every, sender);
         Self { steps, _reading: AbortOnDropHandle::new(tokio::spawn(reading)) }
     }
 
@@ -54,10 +52,11 @@ async fn read(
     log: Arc<dyn Log>,
     partition: Partition,
     mut checkpoint: Checkpoint,
+    every: Duration,
     steps: mpsc::Sender<Result<Step, ReadError>>,
 ) {
     let mut reader = log.read(partition, checkpoint.position);
-    let mut pace = interval(READ_EVERY);
+    let mut pace = interval(every);
     pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         let mut rest = match reader.next().await {

@@ -284,7 +284,7 @@ impl Projection {
         let mut rebuild_until =
             self.stop.run_until_cancelled(self.verify()).await.ok_or(Ended::Stopped)??;
         let mut checkpoint = self.begin().await?;
-        let mut ahead = Ahead::read(&self.log, self.partition, checkpoint);
+        let mut ahead = Ahead::read(&self.log, self.partition, checkpoint, self.store.step_interval());
         loop {
             if self.stop.is_cancelled() {
                 return Err(Ended::Stopped);

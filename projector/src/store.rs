@@ -1,6 +1,7 @@
 //! What the projections need of a store.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
@@ -17,6 +18,8 @@ use crate::repair::Repair;
 
 /// How many acts [`Store::acts`] lists at most.
 pub const ACTS_LISTED: usize = 100;
+/// The default of [`Store::step_interval`].
+pub(crate) const STEP_INTERVAL: Duration = Duration::from_millis(2);
 
 /// The newest takeover of a partition: what raises deadlines given before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -201,6 +204,11 @@ pub enum StoreError {
 pub trait Store: Send + Sync + 'static {
     /// The projection's name, e.g. `queue`.
     fn projection(&self) -> &'static str;
+
+    /// The shortest time between steps while few records arrive. Not zero.
+    fn step_interval(&self) -> Duration {
+        STEP_INTERVAL
+    }
 
     /// How far `partition` is.
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError>;

@@ -11,7 +11,7 @@ use crate::checkpoints::{Checkpoints, away};
 use crate::pool::{in_time, silent};
 use crate::progress::Ends;
 use crate::repair::Repair;
-use crate::store::{Act, Batch, Checkpoint, Skip, Stop, Store, StoreError};
+use crate::store::{Act, Batch, Checkpoint, STEP_INTERVAL, Skip, Stop, Store, StoreError};
 
 /// Why rows could not be written.
 #[derive(Debug)]
@@ -36,6 +36,9 @@ impl From<serde_json::Error> for Fault {
 /// The tables of one view.
 #[async_trait]
 pub(crate) trait Tables: Send + Sync + 'static {
+    /// See [`Store::step_interval`].
+    const STEP_INTERVAL: Duration = STEP_INTERVAL;
+
     /// Where the view's checkpoints are.
     fn checkpoints(&self) -> &Checkpoints;
 
@@ -52,6 +55,9 @@ pub(crate) trait Tables: Send + Sync + 'static {
         Ok(())
     }
 }
+
+/// The step interval of views that the sale does not wait for. Fewer, larger transactions leave it more CPU.
+pub(crate) const REPORTING_INTERVAL: Duration = Duration::from_millis(100);
 
 /// How long a step may take. It has at most some thousand records, which take a
 /// second: this is for a server that is gone without a word.
@@ -96,6 +102,10 @@ fn poison(batch: &Batch, reason: String) -> StoreError {
 impl<T: Tables> Store for T {
     fn projection(&self) -> &'static str {
         self.checkpoints().projection
+    }
+
+    fn step_interval(&self) -> Duration {
+        T::STEP_INTERVAL
     }
 
     async fn checkpoint(&self, partition: Partition) -> Result<Checkpoint, StoreError> {

@@ -7,13 +7,15 @@ mod outcomes;
 mod rows;
 mod seat_events;
 
+use std::time::Duration;
+
 use async_trait::async_trait;
 use sqlx::PgConnection;
 use usher_reach::database::Database;
 
 use crate::checkpoints::Checkpoints;
 use crate::store::Batch;
-use crate::tables::{Fault, Tables};
+use crate::tables::{Fault, REPORTING_INTERVAL, Tables};
 
 pub use crate::ANALYST;
 pub use analyst::{AnalystError, Writes, let_analyst_in};
@@ -37,6 +39,8 @@ impl PostgresAnalytics {
 
 #[async_trait]
 impl Tables for PostgresAnalytics {
+    const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
+
     fn checkpoints(&self) -> &Checkpoints {
         &self.checkpoints
     }

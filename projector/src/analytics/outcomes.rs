@@ -2,6 +2,7 @@
 //! `migrations/0023_outcomes.sql` has the views, and says why this is a projection of its own.
 
 use std::collections::HashMap;
+use std::time::Duration;
 
 use async_trait::async_trait;
 use serde::Serialize;
@@ -18,7 +19,7 @@ use usher_reach::database::Database;
 
 use crate::checkpoints::{Checkpoints, signed};
 use crate::store::{Batch, Located};
-use crate::tables::{Fault, Tables};
+use crate::tables::{Fault, REPORTING_INTERVAL, Tables};
 
 const TABLES: [&str; 5] = ["statuses", "refunds", "check_ins", "halls", "withheld"];
 
@@ -192,6 +193,8 @@ fn insert(table: &str) -> String {
 
 #[async_trait]
 impl Tables for PostgresOutcomes {
+    const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
+
     fn checkpoints(&self) -> &Checkpoints {
         &self.checkpoints
     }

@@ -1,6 +1,8 @@
 //! What happened to seats and to openings themselves, a row for each: a
 //! projection of its own. `migrations/0009_seat_events.sql` has its views.
 
+use std::time::Duration;
+
 use async_trait::async_trait;
 use serde_json::{Value, json};
 use sqlx::{PgConnection, Postgres, QueryBuilder};
@@ -15,7 +17,7 @@ use uuid::Uuid;
 use crate::checkpoints::{Checkpoints, away, signed};
 use crate::progress::Ends;
 use crate::store::{Batch, Located, StoreError};
-use crate::tables::{Fault, Tables};
+use crate::tables::{Fault, REPORTING_INTERVAL, Tables};
 
 /// One insert has at most so many rows: each value is a parameter, of which
 /// there are 65,535.
@@ -154,6 +156,8 @@ fn ranked<T>(batch: &Batch, rows: fn(&Event) -> Vec<T>) -> Vec<(&Located, i32, T
 
 #[async_trait]
 impl Tables for PostgresSeatEvents {
+    const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
+
     fn checkpoints(&self) -> &Checkpoints {
         &self.checkpoints
     }

@@ -1,5 +1,7 @@
 //! The visitors' history in Postgres: a projection of its own.
 
+use std::time::Duration;
+
 use async_trait::async_trait;
 use sqlx::postgres::PgRow;
 use sqlx::{PgConnection, Row};
@@ -14,7 +16,7 @@ use crate::answers::{decoded, page, paged, parsed, rows, ticket, with_checkpoint
 use crate::checkpoints::{Checkpoints, signed, unsigned};
 use crate::page::{Page, Paging};
 use crate::store::{AsOf, Batch, Located, ViewError};
-use crate::tables::{Fault, Tables};
+use crate::tables::{Fault, REPORTING_INTERVAL, Tables};
 
 /// What happens to all who wait has rows under the house's ticket, which waits
 /// nowhere.
@@ -150,6 +152,8 @@ impl<'a> Rows<'a> {
 
 #[async_trait]
 impl Tables for PostgresHistory {
+    const STEP_INTERVAL: Duration = REPORTING_INTERVAL;
+
     fn checkpoints(&self) -> &Checkpoints {
         &self.checkpoints
     }
