@@ -107,16 +107,17 @@ impl Crowd {
     }
 
     /// Ten times a second, measures how long after its response a join is visible in the queue view. The probes
-    /// overlap, so a long stall counts as often as it would have been seen.
-    pub(super) async fn watch_lag(&self) -> Vec<f64> {
+    /// overlap, so a long stall counts as often as it would have been seen. Each lag comes with how many had joined.
+    pub(super) async fn watch_lag(&self) -> Vec<(u64, f64)> {
         let mut probes = Vec::new();
         while self.is_joining() {
             let sample = self.last.lock().unwrap().sample.clone();
             if let Some((as_of, at)) = sample.filter(|(_, at)| at.elapsed() < 10 * PAUSE) {
-                let mut client = Client::new(&[self.query], 0);
+                let (mut client, joined) =
+                    (Client::new(&[self.query], 0), self.joined.load(Ordering::Relaxed));
                 probes.push(tokio::spawn(async move {
                     client.send("GET", &format!("/draw?after={as_of}"), "", "").await;
-                    elapsed_ms(at)
+                    (joined, elapsed_ms(at))
                 }));
             }
             sleep(10 * PAUSE).await;

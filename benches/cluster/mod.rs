@@ -55,14 +55,18 @@ fn measure(mut roles: Roles, rate_target: Option<Limit>, lag_target: Option<Limi
                 kill_owner(&mut roles.commands).await;
             }
         };
-        let ((joins_ms, took), positions_ms, lags_ms, purchases, ()) =
+        let ((joins_ms, took), positions_ms, lags, purchases, ()) =
             tokio::join!(joins, crowd.ask_positions(), crowd.watch_lag(), crowd.buy(), operator);
 
         crowd.assert_nothing_lost(&purchases).await;
         tell(&format!("Rate of {visitors} joins"), visitors as f64 / took.as_secs_f64(), "/s", rate_target);
         tell("p99 of joins, retries included", percentile(joins_ms, 0.99), "ms", None);
         tell("p99 of position queries", percentile(positions_ms, 0.99), "ms", None);
-        tell("p99 of the queue view's lag", percentile(lags_ms, 0.99), "ms", lag_target);
+        let lag_ms = |until| {
+            percentile(lags.iter().filter(|(joined, _)| *joined <= until).map(|(_, ms)| *ms).collect(), 0.99)
+        };
+        tell("p99 of the queue view's lag", lag_ms(visitors), "ms", lag_target);
+        tell("p99 of the queue view's lag, before the draw", lag_ms(visitors / 2), "ms", None);
         tell("Purchases made meanwhile", purchases.len() as f64, "", None);
     });
     if commands.len() > 1 {
