@@ -64,6 +64,8 @@ pub(super) struct Promises {
     inherited_at: Option<Timestamp>,
     /// The number from which the writer holds admissions.
     held_from: Option<u32>,
+    /// Whether admissions waited at the last review.
+    is_waited_for: bool,
     /// Whether the writer's inbox has a review of this opening. It never has two.
     is_in_review: bool,
 }
@@ -113,8 +115,8 @@ impl Promises {
     }
 
     /// If admissions have begun to wait since the last outlook, when the intervals that they wait for end.
-    pub(super) fn new_wait(&self, outlook: &Outlook) -> Option<Timestamp> {
-        let waited = self.outlook.as_ref().is_some_and(|before| before.held_batch_end.is_some());
+    pub(super) fn new_wait(&mut self, outlook: &Outlook) -> Option<Timestamp> {
+        let waited = std::mem::replace(&mut self.is_waited_for, outlook.held_batch_end.is_some());
         let last = outlook.held_batch_end.filter(|_| !waited)?;
         let (second, _) = self.lowest.iter().rfind(|(_, lowest)| **lowest <= last)?;
         Some(Timestamp((second + 1) * 1_000))

@@ -105,8 +105,11 @@ fn a_wait_is_reported_once_with_the_end_of_the_intervals_in_its_batch() {
     assert_eq!(queue.new_wait(&million()), None);
     let held = Outlook { held_batch_end: Some(3_000), ..million() };
     assert_eq!(queue.new_wait(&held), Some(at(103)));
-    queue.follow(held.clone(), at(1));
     assert_eq!(queue.new_wait(&held), None);
+    queue.needs_review(false);
+    assert_eq!(queue.new_wait(&held), None, "nor again once the queue is too short for new intervals");
+    assert_eq!(queue.new_wait(&million()), None);
+    assert_eq!(queue.new_wait(&held), Some(at(103)), "another wait is reported");
 }
 
 #[test]
