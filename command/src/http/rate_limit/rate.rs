@@ -91,7 +91,7 @@ impl<C: Clock> Rate<C> {
         let later = Duration::from_secs(u64::from(rand::random::<u32>()) % (self.spread_s + 1));
         Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-joins", "Join rate limit exceeded")
             .detail(format!(
-                "too many joins from one {}; retrying later affects your position only once the opening is \
+                "too many joins for this {}; retrying later affects your position only once the opening is \
                  open",
                 self.name
             ))
