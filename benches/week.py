@@ -413,7 +413,10 @@ def main() -> None:
     for ring in ("USHER_DRAW__KEYS", "USHER_PASS__KEYS"):
         os.environ[ring] = f'[{{id = "a", secret = "{secret_text(secrets.token_bytes(32))}"}}]'
     # usher would refuse it as an unknown setting.
-    results = os.environ.pop("USHER_BENCH_RESULTS", None)
+    results = os.environ.get("USHER_BENCH_RESULTS")
+    # usher would reject these as unknown settings.
+    for name in [name for name in os.environ if name.startswith("USHER_BENCH")]:
+        del os.environ[name]
     runs = []
     # The tenth gets a tenth of the requests too, so that all of its data is a tenth.
     for share in (0.1, 1):
