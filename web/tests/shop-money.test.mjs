@@ -287,7 +287,7 @@ function providerTotals() {
  * @param {string} opening
  * @param {number} charged
  * @param {number} booked
- * @returns {Promise<number>} the number of refunds
+ * @returns {Promise<Set<string>>} the ids of the refunds
  */
 const settled = (opening, charged, booked) => until(async () => {
   const totalOf = (/** @type {any[]} */ rows) => sum(rows.map((row) => row.amount.amount));
@@ -299,7 +299,7 @@ const settled = (opening, charged, booked) => until(async () => {
   assert.deepEqual(refunds.filter((/** @type {any} */ refund) => refund.state !== "paid"), []);
   assert.deepEqual(orders.flatMap((order) => order.refunds).filter(({ state }) => state === "due" || state === "sent"), []);
   assert.equal(totalOf(refunds), charged - booked, "refunded in usher");
-  return refunds.length;
+  return new Set(refunds.map((/** @type {any} */ { refund }) => refund));
 });
 
 test(`money taken equals money booked plus money refunded, despite kills and repeats (SEED=${SEED})`, async () => {
@@ -317,9 +317,11 @@ test(`money taken equals money booked plus money refunded, despite kills and rep
     const refunds = await settled(opening, paid, kept);
     assert.deepEqual([...armed], [], "every fault has struck");
 
-    const refundOf = (/** @type {Call} */ { body }) => JSON.parse(String(body)).data.refund;
-    await until(async () => assert.equal(new Set(webhooks.map(refundOf).filter(Boolean)).size, refunds));
-    await Promise.all(webhooks.filter(refundOf).toReversed().map(repeat));
+    const dataOf = (/** @type {Call} */ { body }) => JSON.parse(String(body)).data;
+    // After a kill, retries of an earlier round's webhooks can still arrive.
+    const announced = () => webhooks.map(dataOf).filter((data) => data.opening === opening && data.refund).map((data) => data.refund);
+    await until(async () => assert.deepEqual(new Set(announced()), refunds));
+    await Promise.all(webhooks.filter((webhook) => dataOf(webhook).refund).toReversed().map(repeat));
     for (const { charge } of await ordersOf(opening)) await shop("/provider", { charge });
     await settled(opening, paid, kept);
 
