@@ -12,7 +12,7 @@ use usher_opening::presence::{MISSED, Outlook};
 
 use super::pace;
 
-/// Nobody is quiet in a smaller lobby, or with fewer visitors ahead.
+/// Nobody is quiet in a smaller lobby, or with fewer visitors ahead. The audit relies on this number.
 pub(super) const FRONT: u32 = 500;
 /// A shorter interval saves too little.
 const SHORTEST_S: u32 = 30;

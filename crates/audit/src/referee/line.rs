@@ -17,6 +17,8 @@ const BATCH_MS: i64 = 100;
 /// How much unused time of the rate an admission may catch up.
 const BURST_MS: i64 = 1_000;
 const MINUTE_MS: i64 = 60_000;
+/// A quiet visitor has at least this many ahead, so the numbers up to it are never quiet.
+const NEVER_QUIET: u32 = 500;
 
 /// How fast visitors were admitted.
 #[derive(Debug, Default)]
@@ -73,8 +75,8 @@ impl Sale {
         self.pace.next_at = event.next_admission_at;
     }
 
-    /// Staff may admit during a pause, and beyond the rate and the seats that are left. The timer may admit
-    /// fewer than fit, because it stops at a quiet visitor, whom the log does not show.
+    /// Staff may admit during a pause, and beyond the rate and the seats that are left. The timer admits exactly
+    /// as many as it can, unless the next visitor can be quiet, which the log does not show.
     fn check_admission_size(&mut self, check: &mut Check<'_>, event: &VisitorsAdmitted) {
         let (count, admits) = (event.admitted.len(), [OpeningState::Open, OpeningState::Draining]);
         check.require(count > 0, "at least one visitor");
@@ -96,6 +98,11 @@ impl Sale {
         let free = (self.policy.capacity as usize).saturating_sub(self.tickets.slots.len());
         let most = self.seats_for(allowed.min(free).min(MAX_MEMBERS), check.at);
         check.require(count <= most, "a free seat for each visitor, under `only_while_seats_last`");
+        // An event has one deadline, so it ends where the waitlist begins or ends.
+        let next = self.tickets.present.iter().take(most);
+        let mut due = next.take_while(|(_, at)| self.tickets.list[**at].is_waitlisted == event.waitlist);
+        let left_out = due.nth(count).map(|(number, _)| *number);
+        check.require(left_out.is_none_or(|number| number > NEVER_QUIET), "everybody whose turn it is");
     }
 
     fn admit(&mut self, check: &mut Check<'_>, event: &VisitorsAdmitted, ticket: Ticket, told: u32) {

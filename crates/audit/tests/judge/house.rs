@@ -42,7 +42,7 @@ pub(crate) fn seats(names: &str) -> Vec<SeatId> {
 pub(crate) struct House {
     pub(crate) now: Timestamp,
     pub(crate) log: Vec<StoredRecord>,
-    opening: Opening,
+    pub(crate) opening: Opening,
     tenure: u64,
     n: u64,
     seq: u64,

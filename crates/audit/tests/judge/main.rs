@@ -8,6 +8,7 @@ mod endings;
 mod faults;
 mod house;
 mod protected;
+mod quiet;
 mod report;
 mod report_statements;
 mod small;

@@ -87,8 +87,6 @@ impl Play {
             self.now = until;
             self.take_over();
         }
-        let quiet = self.rng.random_bool(0.3).then(|| self.rng.random_range(1..20));
-        self.oracle.opening.hold_admissions_from(quiet);
         let is_punctual = self.rng.random_bool(0.6);
         while let Some(due) =
             self.oracle.opening.next_due(self.now).filter(|due| is_punctual && *due <= until)

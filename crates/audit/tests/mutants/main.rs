@@ -151,11 +151,7 @@ fn a_log_without_a_due_timer_event_is_rejected_by_the_next_command() {
         "VisitsEnded",
     ];
     let mut found = BTreeSet::new();
-    // Few histories close on time.
-    for steps in (0..200).map(honest::history) {
-        if found.len() == kinds.len() {
-            break;
-        }
+    for steps in (0..24).map(honest::history) {
         let is_timer = |step: &Step| step.actor.starts_with("timer:");
         for (at, step) in steps.iter().enumerate().filter(|(_, step)| is_timer(step)) {
             if found.contains(step.event.kind()) || !kinds.contains(&step.event.kind()) {

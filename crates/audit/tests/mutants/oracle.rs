@@ -106,7 +106,6 @@ impl Oracle {
 
     /// Whether some command of the step's actor leads to exactly its event, which is then applied.
     pub(crate) fn produces(&mut self, step: &Step) -> bool {
-        self.opening.hold_admissions_from(None);
         let now = step.event.at();
         if step.is_takeover() {
             self.taken_over_at = self.taken_over_at.max(now);
@@ -115,11 +114,6 @@ impl Oracle {
         }
         // The writer's clock never goes back within an opening.
         let Some(actor) = self.actor(step).filter(|_| now >= self.last_at) else { return false };
-        if let Event::VisitorsAdmitted(event) = &*step.event {
-            // The log does not show who is quiet, so the next visitor may have been.
-            let next = event.admitted.last().map(|last| last.number.saturating_add(1));
-            self.opening.hold_admissions_from(next);
-        }
         for command in self.commands(&step.event).iter().filter(|command| may_send(&actor, command)) {
             let mut decided = self.decide(&actor, command, now);
             let leaves_single =
