@@ -26,7 +26,7 @@ const WAITING: usize = 16_384;
 const ANSWER_WITHIN: Duration = Duration::from_secs(3);
 
 /// Sends heartbeats on. Cheap to clone.
-#[derive(Debug, Clone)]
+#[derive(Debug)]
 pub(super) struct Relay {
     shared: Arc<Shared>,
 }
