@@ -8,13 +8,11 @@ has 5,000 showings in all halls. Its latency is measured before and after the ot
 """
 
 import argparse
-import base64
 import hashlib
 import json
 import os
 import random
 import secrets
-import socket
 import subprocess
 import sys
 import tempfile
@@ -32,6 +30,8 @@ from pathlib import Path
 from statistics import median, quantiles
 from typing import Any
 
+from roles import OPERATOR_KEY, PATIENCE_S, Role, secret_text, settings, wait_until, write_figures
+
 HALLS, SHOWINGS, HOT_SHOWINGS = 1_300, 49_000, 5_000
 HALLS_PER_CINEMA = 8
 REGIONS = ["Seoul", "Busan", "Incheon", "Daegu", "Daejeon", "Gwangju", "Ulsan", "Jeju"]
@@ -42,11 +42,9 @@ REQUESTS_PER_SECOND = 300
 OTHERS_EVERY = 10
 ROUNDS = 3
 CONNECTIONS = 16
-PATIENCE_S = 600
 TRIES = 50
 ROLES = ["command", "projector", "query"]
 VIEWS = {"queue", "booking", "history", "analytics", "seat_events", "outcomes"}
-OPERATOR_KEY = secrets.token_hex(20)
 NOW = datetime.now(UTC).replace(microsecond=0)
 
 Json = dict[str, Any]
@@ -141,20 +139,6 @@ def schedule_body(opening: Opening, halls: Iterable[int], showings: Iterable[str
     }
 
 
-def secret_text(secret: bytes) -> str:
-    return base64.urlsafe_b64encode(secret).decode().rstrip("=")
-
-
-def wait_until(condition: Callable[[], bool], what: str) -> None:
-    deadline = time.monotonic() + PATIENCE_S
-    while time.monotonic() < deadline:
-        with suppress(OSError):
-            if condition():
-                return
-        time.sleep(0.05)
-    sys.exit(f"gave up waiting for {what}")
-
-
 def in_parallel(work: Callable[[Any], object], items: Iterable[Any]) -> None:
     with ThreadPoolExecutor(CONNECTIONS) as pool:
         list(pool.map(work, items))
@@ -168,18 +152,17 @@ class Deployment:
     """One instance of each role, with a topic and a database of their own."""
 
     def __init__(self, binary: str, name: str) -> None:
-        self.binary, self.name = binary, name
+        self.binary, self.name, stack = binary, name, settings()
         self.data = tempfile.TemporaryDirectory()
-        self.postgres = f"{os.environ['USHER_POSTGRES__URL'].rpartition('/')[0]}/{name}"
-        self.env = os.environ | {
+        self.postgres = f"{stack['USHER_POSTGRES__URL'].rpartition('/')[0]}/{name}"
+        self.env = stack | {
             "USHER_KAFKA__TOPIC": name,
             "USHER_KAFKA__GROUP": name,
             "USHER_POSTGRES__URL": self.postgres,
             "USHER_LIMITS__EXEMPT_NETWORKS": '["127.0.0.0/8"]',
             "USHER_TRACE__FILTER": "error",
         }
-        self.processes: dict[str, subprocess.Popen[bytes]] = {}
-        self.ports: dict[str, int] = {}
+        self.roles: dict[str, Role] = {}
         self.connections = threading.local()
         # By partition: the position after the latest command, and an opening to ask the views about.
         self.written: dict[str, tuple[int, str]] = {}
@@ -195,33 +178,23 @@ class Deployment:
 
     def start(self, roles: list[str], directory: str = "data") -> None:
         for role in roles:
-            with socket.create_server(("127.0.0.1", 0)) as probe:
-                self.ports[role] = probe.getsockname()[1]
-            own = {
-                "USHER_HTTP__LISTEN": f"127.0.0.1:{self.ports[role]}",
-                "USHER_DATA__DIR": f"{self.data.name}/{role}-{directory}",
-            }
-            self.processes[role] = subprocess.Popen([self.binary, role], env=self.env | own)
-        wait_until(lambda: all(map(self.is_ready, roles)), f"{roles} to be ready")
-
-    def is_ready(self, role: str) -> bool:
-        if self.processes[role].poll() is not None:
-            sys.exit(f"usher {role} has ended")
-        return bool(self.send(role, "GET", "/health/ready"))
+            self.roles[role] = Role(self.binary, role, self.env, f"{self.data.name}/{role}-{directory}")
+        for role in roles:
+            self.roles[role].wait_until_ready()
 
     def stop(self, roles: list[str]) -> None:
         for role in roles:
-            self.processes[role].terminate()
+            self.roles[role].process.terminate()
         for role in roles:
-            self.processes.pop(role).wait()
+            self.roles.pop(role).process.wait()
 
     def close(self) -> None:
-        self.stop(list(self.processes))
+        self.stop(list(self.roles))
         self.data.cleanup()
 
     def send(self, role: str, method: str, path: str, body: Json | None = None, key: str = OPERATOR_KEY) -> bytes:
         """Raises OSError unless the response is a success. Each thread keeps its connections."""
-        port, own = self.ports[role], vars(self.connections)
+        port, own = self.roles[role].port, vars(self.connections)
         connection = own.pop(str(port), None) or HTTPConnection("127.0.0.1", port, timeout=PATIENCE_S)
         headers = {"Content-Type": "application/json", "Authorization": f"Bearer {key}"}
         connection.request(method, path, None if body is None else json.dumps(body).encode(), headers)
@@ -264,13 +237,7 @@ class Deployment:
             wait_until(partial(has, *written), "the views")
 
     def cpu_s(self, roles: list[str]) -> float:
-        stats = (Path(f"/proc/{self.processes[role].pid}/stat").read_text() for role in roles)
-        ticks = (sum(map(int, stat.rpartition(")")[2].split()[11:13])) for stat in stats)
-        return sum(ticks) / os.sysconf("SC_CLK_TCK")
-
-    def peak_memory_mb(self, role: str) -> float:
-        status = Path(f"/proc/{self.processes[role].pid}/status").read_text()
-        return int(status.partition("VmHWM:")[2].split()[0]) * 1_024 / 1e6
+        return sum(self.roles[role].cpu_s() for role in roles)
 
 
 def schedule_in_parts(usher: Deployment, opening: Opening) -> None:
@@ -346,8 +313,8 @@ def timed(work: Callable[[], object]) -> float:
 
 def in_browser(usher: Deployment) -> Json:
     script = Path(__file__).with_name("week-pages.mjs")
-    url = f"http://127.0.0.1:{usher.ports['query']}"
-    figures: Json = json.loads(subprocess.check_output(["node", str(script), url, HOT]))
+    url = usher.roles["query"].url
+    figures: Json = json.loads(subprocess.check_output(["node", str(script), url, HOT], env=usher.env))
     return figures
 
 
@@ -365,7 +332,7 @@ def measure(usher: Deployment, size: float, seconds: float, has_browser: bool) -
     among = hot_p99_ms(usher, hot, others, seconds)
     if has_browser:
         figures |= {(what, "s"): value for what, value in in_browser(usher).items()}
-    figures |= {(f"Peak memory of {role}", "MB"): usher.peak_memory_mb(role) for role in ROLES}
+    figures |= {(f"Peak memory of {role}", "MB"): usher.roles[role].peak_memory_mb() for role in ROLES}
 
     def serve_again(roles: list[str]) -> None:
         # With an empty data directory, as in a new container, `command` has no snapshot and replays the log.
@@ -407,31 +374,13 @@ def main() -> None:
     parser.add_argument("--seconds", type=float, default=10, help="length of a round of requests")
     parser.add_argument("--no-browser", action="store_true", help="leave out the picker and the console")
     options = parser.parse_args()
-    if "USHER_STACK" not in os.environ:
-        parser.error("run this through `compose/stack run --`")
-    os.environ["USHER_AUTH__OPERATOR_KEY"] = OPERATOR_KEY
-    for ring in ("USHER_DRAW__KEYS", "USHER_PASS__KEYS"):
-        os.environ[ring] = f'[{{id = "a", secret = "{secret_text(secrets.token_bytes(32))}"}}]'
-    # usher would refuse it as an unknown setting.
-    results = os.environ.get("USHER_BENCH_RESULTS")
-    # usher would reject these as unknown settings.
-    for name in [name for name in os.environ if name.startswith("USHER_BENCH")]:
-        del os.environ[name]
     runs = []
     # The tenth gets a tenth of the requests too, so that all of its data is a tenth.
     for share in (0.1, 1):
         with closing(Deployment(options.binary, f"week_{secrets.token_hex(4)}")) as usher:
             runs.append(measure(usher, options.size * share, options.seconds * share, not options.no_browser))
     (tenth, _, _), (full, alone, among) = runs
-    for figure in compared(tenth, full, alone, among):
-        value, baseline, unit = figure["usher"], figure["baseline"], figure["unit"]
-        print(
-            f"{figure['what']}: {value:.2f} {unit} against {baseline:.2f} {unit}, "
-            f"{value / baseline:.1f} times (at most {figure['at_most']})"
-        )
-        if results:
-            with open(results, "a") as file:
-                print(json.dumps(figure), file=file)
+    write_figures(compared(tenth, full, alone, among))
 
 
 if __name__ == "__main__":
