@@ -179,6 +179,12 @@ impl Halls {
         self.counts.value.total(state)
     }
 
+    /// How many seats are free, over the showings that are not cancelled.
+    pub(crate) fn free(&self) -> u64 {
+        let cancelled = self.showings.value.all.iter().filter(|showing| showing.cancelled);
+        self.count(SeatState::Free) - cancelled.map(|showing| self.free_in(&showing.showing)).sum::<u64>()
+    }
+
     /// How many seats of a showing are free.
     pub(crate) fn free_in(&self, showing: &ShowingId) -> u64 {
         self.counts.value.free_in(showing)

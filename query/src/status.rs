@@ -61,7 +61,7 @@ pub(crate) struct Status {
     compact: OnceLock<Ready>,
 }
 
-/// Seat counts across all showings.
+/// Seat counts across all showings. The seats of a cancelled showing are not free.
 #[derive(Debug, Clone, Copy, Default, Serialize, ToSchema)]
 struct SeatCountsDocument {
     #[schema(example = 812)]
@@ -75,7 +75,7 @@ struct SeatCountsDocument {
 impl SeatCountsDocument {
     fn of(halls: &Halls) -> Self {
         Self {
-            free: halls.count(SeatState::Free),
+            free: halls.free(),
             held: halls.count(SeatState::Held),
             booked: halls.count(SeatState::Booked),
         }

@@ -167,3 +167,18 @@ async fn the_seats_of_a_status_add_up_the_showings_that_changed_and_those_that_d
         json!({"free": free, "held": 0, "booked": 0})
     );
 }
+
+#[tokio::test]
+async fn the_seats_of_a_cancelled_showing_are_not_free_until_its_sale_resumes() {
+    let world = World::after(holds(ANN)).await;
+    let before = world.send(&get(PREMIERE)).await.expect(200)["seats"]["free"].as_u64().unwrap();
+    for cancelled in [true, false] {
+        let showing = Showing { cancelled, ..scheduled().showings[1].clone() };
+        let as_of = world.happen("premiere", [ShowingChanged { at: at(96), showing }.into()]).await;
+        let free = world.get_after(PREMIERE, &as_of).await["seats"]["free"].clone();
+        let sales =
+            world.send(&get(format!("{PREMIERE}/sales?after={as_of}")).by(OPERATOR)).await.expect(200);
+        assert_eq!(free, sales["total"]["free"]);
+        assert_eq!(free == before, !cancelled);
+    }
+}
