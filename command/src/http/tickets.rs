@@ -163,8 +163,8 @@ async fn join_waitlist(
 /// whose response still says `away` and gives a short interval.
 ///
 /// With `quiet=true`, a visitor who is far back or in a large lobby gets a longer interval and the field `quiet`, and
-/// needs no other request until then: they are not admitted before the interval ends. Send that heartbeat on time,
-/// without jitter.
+/// needs no other request until then. They are not admitted before the interval ends, or in the lobby before the
+/// announced `opens_at`. Send that heartbeat on time, without jitter.
 ///
 /// Joining, and every command with the visitor's secret, also count as heartbeats. A heartbeat is not a command: it
 /// needs no idempotency key and is safe to repeat.
