@@ -976,8 +976,8 @@ export interface paths {
          *     whose response still says `away` and gives a short interval.
          *
          *     With `quiet=true`, a visitor who is far back or in a large lobby gets a longer interval and the field `quiet`, and
-         *     needs no other request until then: they are not admitted before the interval ends. Send that heartbeat on time,
-         *     without jitter.
+         *     needs no other request until then. They are not admitted before the interval ends, or in the lobby before the
+         *     announced `opens_at`. Send that heartbeat on time, without jitter.
          *
          *     Joining, and every command with the visitor's secret, also count as heartbeats. A heartbeat is not a command: it
          *     needs no idempotency key and is safe to repeat.
@@ -4110,7 +4110,7 @@ export interface components {
              */
             reason?: string | null;
         };
-        /** @description Seat counts across all showings. */
+        /** @description Seat counts across all showings. The seats of a cancelled showing are not free. */
         SeatCountsDocument: {
             /**
              * Format: int64
