@@ -9,11 +9,12 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterable, Mapping
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from pathlib import Path
 from urllib.request import urlopen
 
 PATIENCE_S = 600
+READY_WITHIN_S = 120
 OPERATOR_KEY = secrets.token_hex(20)
 
 
@@ -31,8 +32,8 @@ def settings() -> dict[str, str]:
     return env | {"USHER_AUTH__OPERATOR_KEY": OPERATOR_KEY}
 
 
-def wait_until(condition: Callable[[], bool], what: str) -> None:
-    deadline = time.monotonic() + PATIENCE_S
+def wait_until(condition: Callable[[], bool], what: str, within_s: float = PATIENCE_S) -> None:
+    deadline = time.monotonic() + within_s
     while time.monotonic() < deadline:
         with suppress(OSError):
             if condition():
@@ -43,7 +44,8 @@ def wait_until(condition: Callable[[], bool], what: str) -> None:
 
 def write_figures(figures: Iterable[Mapping[str, object]]) -> None:
     """Writes them as benches/run reads them."""
-    with Path(os.environ.get("USHER_BENCH_RESULTS", "/dev/stdout")).open("a") as results:
+    path = os.environ.get("USHER_BENCH_RESULTS")
+    with Path(path).open("a") if path else nullcontext(sys.stdout) as results:
         results.writelines(f"{json.dumps(figure)}\n" for figure in figures)
 
 
@@ -65,7 +67,7 @@ class Role:
             with urlopen(f"{self.url}/health/ready", timeout=5):
                 return True
 
-        wait_until(is_ready, f"{self.name} to be ready")
+        wait_until(is_ready, f"{self.name} to be ready", READY_WITHIN_S)
 
     def cpu_s(self) -> float:
         fields = (self.proc / "stat").read_text().rpartition(")")[2].split()
