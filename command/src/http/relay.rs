@@ -25,7 +25,7 @@ const WAITING: usize = 16_384;
 /// How long an owner may take to answer.
 const ANSWER_WITHIN: Duration = Duration::from_secs(3);
 
-/// Sends heartbeats on. Cheap to clone.
+/// Forwards heartbeats to their owners.
 #[derive(Debug)]
 pub(super) struct Relay {
     shared: Arc<Shared>,
