@@ -13,7 +13,7 @@ use crate::machine;
 use crate::process::{OPERATOR_KEY, Process, until};
 use crate::roles::Roles;
 use crate::sale::{Sale, fill_lobbies, owners};
-use crate::servers::Deployment;
+use crate::servers::{Deployment, Stack};
 
 const LONGEST_WAIT: Duration = Duration::from_secs(2);
 /// Longer than the group takes to give a new member its partitions.
@@ -72,6 +72,33 @@ async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_ne
     assert_eq!(group_size(&place), 1);
     assert_eq!(owning_instances(&roles, &place).await, [roles.commands[0].url()].into());
     assert_eq!(replaying.readiness().await.unwrap()["ready"], false, "its replay must outlast the test");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_instance_that_the_group_refuses_is_not_ready_and_names_the_setting() {
+    let _permit = machine::beside_others().await;
+    let stock_broker = Stack::with_kafka("group.min.session.timeout.ms=6000\n", "");
+    let mut place = Deployment::on(&stock_broker.addresses).await;
+    let _roles = Roles::start(&place, 1).await;
+    place.tell(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
+    let refused = Process::start(&["command"], &place.environment);
+
+    until("the refusal", async || {
+        refused.readiness().await.is_some_and(|readiness| {
+            assert_eq!(readiness["ready"], false, "it could not take over from the other instance");
+            readiness["parts"]["writer"].to_string().contains("`kafka.session_timeout_ms` must be between")
+        })
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_instance_is_ready_even_if_no_partition_is_left_for_it() {
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
+    place.tell(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
+    let roles = Roles::start(&place, 2).await;
+    assert_eq!((group_size(&place), owning_instances(&roles, &place).await.len()), (2, 1));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

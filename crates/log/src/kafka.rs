@@ -49,7 +49,7 @@ pub use self::dead_letters::{DeadLetter, DeadLetterFault, DeadLetters};
 pub use self::members::Members;
 pub use self::options::refused_option;
 pub use self::security::{Access, HAS_TLS, Login, Security, Tls, Token};
-pub use self::suggest::{SuggestFault, Suggestions};
+pub use self::suggest::{Membership, SuggestFault, Suggestions};
 pub use self::topic::{Setting, Severity, TopicFacts, TopicFault};
 pub use self::work_group::{Assignment, WorkGroup};
 

@@ -41,8 +41,8 @@ locals {
           # MSK replaces a leader by Kafka's own default of 9 seconds (docs/writer.md).
           USHER_KAFKA__MESSAGE_TIMEOUT_MS = role == "query" ? null : "12000"
           USHER_WRITER__PATIENCE_MS       = role == "command" ? "14000" : null
-          # The default. If the brokers refused a shorter one, a rollout would stop all sales (docs/servers.md).
-          USHER_KAFKA__SESSION_TIMEOUT_MS = role == "command" ? "6000" : null
+          # Sales resume this soon after a crash. modules/kafka lowers the brokers' minimum to allow it.
+          USHER_KAFKA__SESSION_TIMEOUT_MS = role == "command" ? "1500" : null
 
           # infra/Dockerfile puts there who signs RDS's certificates.
           USHER_POSTGRES__URL      = role == "watch" ? null : "postgres://${var.servers.postgres}/usher?sslmode=verify-full&sslrootcert=/etc/ssl/certs/rds.pem"

@@ -12,7 +12,7 @@ use tracing::{info, warn};
 use usher_command::writer::WriterThreads;
 use usher_http::server::{Gate, Readiness};
 use usher_log::Log;
-use usher_log::kafka::{KafkaConfig, KafkaLog, Suggestions};
+use usher_log::kafka::{KafkaConfig, KafkaLog, Membership, Suggestions};
 use usher_runtime::RoleError;
 
 use super::LOOK_EVERY;
@@ -115,7 +115,17 @@ impl Owning {
                 }
                 let ownerless = Ownerless::of(&writers.writers(), kafka.partitions);
                 all_had_one |= !ownerless.wait();
-                ownerless.tell(readiness, all_had_one);
+                // A rollout must not replace the last member with an instance that can own nothing.
+                match suggestions.membership() {
+                    Membership::Joined => ownerless.tell(readiness, all_had_one),
+                    Membership::Joining => {
+                        readiness.set("writer", Err("joining the writers' consumer group".to_owned()));
+                    }
+                    Membership::Refused(why) => {
+                        readiness
+                            .set("writer", Err(format!("cannot join the writers' consumer group: {why}")));
+                    }
+                }
                 tokio::select! {
                     changed = suggested.changed() => {
                         if changed.is_err() {

@@ -16,7 +16,7 @@ use rdkafka::ClientContext;
 use rdkafka::client::OAuthToken;
 use rdkafka::config::RDKafkaLogLevel;
 use rdkafka::consumer::{BaseConsumer, Consumer, ConsumerContext, RebalanceProtocol};
-use rdkafka::error::{KafkaError, KafkaResult};
+use rdkafka::error::{KafkaError, KafkaResult, RDKafkaErrorCode};
 use rdkafka::topic_partition_list::TopicPartitionList;
 use rdkafka::types::RDKafkaRespErr;
 use tokio::sync::watch;
@@ -39,12 +39,24 @@ const ASK_AGAIN: Duration = Duration::from_millis(200);
 #[error("cannot join the writers' consumer group: {0}")]
 pub struct SuggestFault(String);
 
+/// Whether the group has accepted this instance. Until it has, the instance cannot take a partition over.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Membership {
+    /// The brokers have not responded yet.
+    Joining,
+    /// The brokers refuse the instance, for this reason. It keeps trying.
+    Refused(String),
+    /// Final, even if contact is lost later, because the last assignment then stands.
+    Joined,
+}
+
 /// Membership in the group of owners. Dropping it leaves the group in good
 /// order, which has the others take over at once.
 #[derive(Debug)]
 pub struct Suggestions {
     suggested: watch::Receiver<BTreeSet<Partition>>,
     members: watch::Receiver<Option<Members>>,
+    membership: watch::Receiver<Membership>,
     leaving: Arc<AtomicBool>,
     ended: Arc<AtomicBool>,
     thread: Option<JoinHandle<()>>,
@@ -77,12 +89,14 @@ impl Suggestions {
         let broken = |fault: ConfigFault| SuggestFault(fault.to_string());
         let (suggest, suggested) = watch::channel(BTreeSet::new());
         let (tell_members, members) = watch::channel(None);
+        let (set_membership, membership) = watch::channel(Membership::Joining);
         let leaving = Arc::new(AtomicBool::new(false));
         let moved = Arc::new(AtomicBool::new(false));
         let contact = Contact::new(&config.security);
         let context = Group {
             contact: contact.clone(),
             suggest,
+            membership: set_membership,
             leaving: Arc::clone(&leaving),
             moved: Arc::clone(&moved),
         };
@@ -126,7 +140,12 @@ impl Suggestions {
             }
         });
         let thread = thread.map_err(|fault| SuggestFault(fault.to_string()))?;
-        Ok(Self { suggested, members, leaving, ended, thread: Some(thread) })
+        Ok(Self { suggested, members, membership, leaving, ended, thread: Some(thread) })
+    }
+
+    /// Whether the group has accepted this instance yet.
+    pub fn membership(&self) -> Membership {
+        self.membership.borrow().clone()
     }
 
     /// Who is in the group, now and in future; none until the brokers have told.
@@ -175,6 +194,7 @@ fn tell(asked: KafkaResult<Members>, members: &watch::Sender<Option<Members>>) {
 struct Group {
     contact: Contact,
     suggest: watch::Sender<BTreeSet<Partition>>,
+    membership: watch::Sender<Membership>,
     leaving: Arc<AtomicBool>,
     /// Whether partitions were moved since somebody looked.
     moved: Arc<AtomicBool>,
@@ -192,7 +212,28 @@ impl ClientContext for Group {
     }
 
     fn error(&self, fault: KafkaError, reason: &str) {
+        if let Some(refusal) = refusal(&fault) {
+            self.membership.send_modify(|membership| {
+                if *membership != Membership::Joined {
+                    *membership = Membership::Refused(refusal.to_owned());
+                }
+            });
+        }
         self.contact.error(fault, reason);
+    }
+}
+
+/// The cause and remedy of an error that keeps an instance out of the group until an operator acts.
+fn refusal(error: &KafkaError) -> Option<&'static str> {
+    match error.rdkafka_error_code()? {
+        RDKafkaErrorCode::InvalidSessionTimeout => Some(
+            "`kafka.session_timeout_ms` must be between the brokers' `group.min.session.timeout.ms` (6000 by \
+             default) and `group.max.session.timeout.ms`",
+        ),
+        RDKafkaErrorCode::GroupAuthorizationFailed => {
+            Some("this account needs permission to read and describe the consumer group")
+        }
+        _ => None,
     }
 }
 
@@ -234,6 +275,7 @@ impl Group {
         }
         consumer.pause(moved)?;
         self.suggest(before.union(partitions).copied().collect());
+        self.membership.send_replace(Membership::Joined);
         Ok(())
     }
 
