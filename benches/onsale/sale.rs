@@ -43,10 +43,11 @@ pub(super) fn send(load: &Load) -> Observed {
     observed
 }
 
-/// Lets the broker's JIT compiler and the connection pools settle.
+/// Lets the broker's JIT compiler and the connection pools settle. In a broker's first stampedes, the compiler takes a
+/// fifth of both cores.
 pub(super) fn warm_up(deployment: &Deployment) {
     let sale = Sale::schedule(deployment, NEVER, json!({}));
-    send(&sale.joins(deployment, stampede_size() / 5));
+    send(&sale.joins(deployment, stampede_size()));
     sale.catch_up(deployment);
 }
 
