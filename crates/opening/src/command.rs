@@ -16,10 +16,10 @@ use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
 pub use self::ids::schedule_id;
-use super::attendance::Joiner;
-use super::check_ins::Arrival;
+use super::bookings::check_ins::Arrival;
 use super::choosing::Best;
-use super::entries::Numbering;
+use super::joining::Joiner;
+use super::queue::entries::Numbering;
 use super::showings::ShowingPatch;
 
 /// A command with all that its decision may depend on.

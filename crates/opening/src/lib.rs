@@ -8,48 +8,25 @@
 
 mod admission;
 mod aggregate;
-mod alternative;
 mod apply_error;
-mod archive;
 mod as_pairs;
-mod attendance;
-mod best;
-mod cancelling;
-mod check_ins;
+mod bookings;
 mod choosing;
 mod command;
 mod deprecated;
 mod draw;
-mod entries;
-mod fares;
-mod halls;
 mod holds;
-mod left;
-mod moving;
-mod payments;
-mod phases;
-mod places;
-pub mod presence;
+mod inventory;
+mod joining;
 mod queue;
-pub mod quicknet;
-mod refunds;
 mod refusal;
-mod removal;
-mod reseating;
 mod resource;
-mod returns;
+mod sales;
 mod schedule;
-mod seats;
-mod settlement;
 mod showings;
-mod slow_payments;
-mod sources;
-mod subjects;
 #[cfg(test)]
 pub(crate) mod tests;
-mod tickets;
 mod timers;
-mod visits;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -71,30 +48,32 @@ use usher_events::time::Timestamp;
 
 #[allow(deprecated)]
 pub use crate::deprecated::Misfit;
-pub use alternative::Alternative;
 pub use apply_error::ApplyError;
-pub use attendance::{Joiner, Pseudonyms};
-pub use check_ins::{Arrival, CheckIn};
+pub use bookings::check_ins::{Arrival, CheckIn};
 pub use choosing::{Best, PlaceRule, Relax};
 pub use command::{Command, Drawn, Request, Schedule, schedule_id};
+pub use draw::quicknet;
 pub use draw::{HashJob, SeedNeeded, Undrawn};
-pub use entries::Numbering;
+pub use inventory::alternative::Alternative;
+pub use inventory::{Hall, NamedSeats};
+pub use joining::presence;
+pub use joining::{Joiner, Pseudonyms};
 pub use queue::Queue;
+pub use queue::entries::Numbering;
+pub use queue::sources::{ReportedSource, SourceFigures};
 pub use refusal::{KeptSeat, Refusal, SeatConflict, SeatProblem};
 pub use resource::Resource;
-pub use seats::{Hall, NamedSeats};
 pub use showings::ShowingPatch;
-pub use sources::{ReportedSource, SourceFigures};
 pub use timers::Due;
 
+use admission::seat_window::Visit;
 use holds::{Choice, Hold, Visitor};
-use left::Stock;
-use refunds::Refund;
-use returns::Returns;
-use seats::ShowingSeats;
-use settlement::{Booking, Paid, Settlement};
-use subjects::Subjects;
-use visits::Visit;
+use inventory::ShowingSeats;
+use inventory::availability::Stock;
+use joining::subjects::Subjects;
+use sales::settlements::Refund;
+use sales::{Booking, Paid, Settlement};
+use showings::returns::Returns;
 
 /// Goes up when the same events come to something else, or an opening is written
 /// otherwise: what another version kept of one is not used.

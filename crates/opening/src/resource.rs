@@ -13,8 +13,8 @@ use usher_events::states::{BookingState, HoldState, OpeningState};
 use usher_events::time::{Timestamp, rfc3339};
 
 use super::CheckIn;
-use super::seats::NamedSeats;
-use super::sources::{ReportedSource, SourceFigures};
+use super::inventory::NamedSeats;
+use super::queue::sources::{ReportedSource, SourceFigures};
 
 /// What a showing says of itself.
 #[derive(Debug, Clone, PartialEq, Serialize)]

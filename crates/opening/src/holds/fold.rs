@@ -6,7 +6,7 @@ use usher_events::states::{HoldState, SeatState};
 use usher_events::time::Timestamp;
 
 use super::{Hold, Visitor};
-use crate::fares::Repriced;
+use crate::inventory::fares::Repriced;
 use crate::{ApplyError, Opening};
 
 impl Opening {

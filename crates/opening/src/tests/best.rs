@@ -7,7 +7,7 @@ use usher_events::plan::{Front, Plan, Point};
 use usher_events::policy::Policy;
 
 use super::facts::*;
-use super::places::wheelchair_places_kept;
+use super::seat_rules::wheelchair_places_kept;
 use super::{Given, Refusal, at, given};
 use crate::choosing::LOOKED_AT;
 use crate::{Best, Command, Relax, Schedule};

@@ -8,7 +8,7 @@ use usher_events::ids::{Actor, Ticket};
 use usher_events::plan::{OpensAt, SeatKind};
 
 use super::facts::*;
-use super::places::against_each;
+use super::seat_rules::against_each;
 use super::{Given, Refusal, Resource, at, given, just_before};
 use crate::{Command, PlaceRule, Schedule, SeatConflict, SeatProblem};
 

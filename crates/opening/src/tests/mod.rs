@@ -1,6 +1,7 @@
 //! Given events, when a command, then an event or a refusal.
 
 mod admission;
+mod availability;
 mod beacon;
 mod best;
 mod claims;
@@ -13,13 +14,12 @@ mod holds;
 mod house;
 mod ids;
 mod joining;
-mod left;
 mod phases;
-mod places;
 mod presence;
 mod rate;
 mod returns;
 mod schedule;
+mod seat_rules;
 mod settlement;
 mod shares;
 mod showings;

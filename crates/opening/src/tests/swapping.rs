@@ -6,7 +6,7 @@ use usher_events::states::OpeningState;
 
 use super::best::cinema_with;
 use super::facts::*;
-use super::places::against_each;
+use super::seat_rules::against_each;
 use super::{Given, Refusal, at, given};
 use crate::{PlaceRule, SeatConflict, SeatProblem};
 

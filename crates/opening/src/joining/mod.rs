@@ -1,0 +1,140 @@
+//! Who gets in line, and who of them is there.
+
+pub mod presence;
+pub(crate) mod removal;
+pub(crate) mod subjects;
+
+use std::collections::BTreeSet;
+
+use usher_events::event::{
+    TicketState, VisitorJoined, VisitorWaitlisted, VisitorsReturned, VisitorsWentAway,
+};
+use usher_events::ids::{Hash, Source, Ticket};
+use usher_events::policy::MAX_TICKETS_EVER;
+use usher_events::states::OpeningState;
+use usher_events::time::Timestamp;
+
+use crate::queue::entries::Entry;
+use crate::{Decision, MAX_MEMBERS, Opening, Refusal};
+
+/// What is known about a join besides its ticket.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Joiner {
+    /// The groups in its claim; none without a claim.
+    pub groups: Option<Vec<String>>,
+    /// None until the opening's key was looked up. An opening that needs them refuses with `KeyNeeded`.
+    pub pseudonyms: Option<Pseudonyms>,
+}
+
+/// What the opening's key makes of a join. Both are missing if the key is unavailable.
+#[derive(Debug, Clone, Copy, Default, PartialEq)]
+pub struct Pseudonyms {
+    /// The person in its claim.
+    pub subject: Option<Hash>,
+    /// Its address, unless that is in an exempt network.
+    pub source: Option<Source>,
+}
+
+impl Joiner {
+    /// A person with a claim that names no group.
+    pub fn person(subject: Hash) -> Self {
+        Self {
+            groups: Some(Vec::new()),
+            pseudonyms: Some(Pseudonyms { subject: Some(subject), source: None }),
+        }
+    }
+}
+
+impl Opening {
+    pub(crate) fn entry_of(&self, ticket: &Ticket) -> Result<Entry, Refusal> {
+        self.queue.get(ticket).ok_or(Refusal::UnknownTicket)
+    }
+
+    /// Says that the ticket is there, or what became of it.
+    pub(crate) fn ask_ticket(&self, ticket: &Ticket) -> Result<Decision, Refusal> {
+        match self.entry_of(ticket)?.state {
+            state if state.is_final() => Err(Refusal::Gone { state }),
+            _ => Ok(Decision::Already),
+        }
+    }
+
+    /// Gets in line: into the lobby before the opening, then behind all
+    /// others; or at once into the place that the same person has.
+    pub(crate) fn join(&self, now: Timestamp, ticket: Ticket, joiner: &Joiner) -> Result<Decision, Refusal> {
+        if ticket == Ticket::HOUSE {
+            return Err(Refusal::invalid("ticket", "this ticket is reserved"));
+        }
+        if self.queue.get(&ticket).is_some() {
+            return Ok(Decision::Repeated);
+        }
+        if self.state == OpeningState::Closed {
+            return Err(Refusal::WrongState { state: self.state });
+        }
+        if self.queue.len() >= MAX_TICKETS_EVER as usize {
+            return Err(Refusal::Full { max_tickets: MAX_TICKETS_EVER });
+        }
+        let Pseudonyms { subject, source } = self.recorded(joiner)?;
+        if let Some(subject) = subject
+            && let Some(moved) = self.taken_over(now, subject, ticket)?
+        {
+            return Ok(Decision::Accepted(moved.into()));
+        }
+        let number = match self.state {
+            OpeningState::Scheduled => None,
+            OpeningState::Drawing | OpeningState::Open | OpeningState::Paused => {
+                Some(self.queue.next_number())
+            }
+            state => return Err(Refusal::WrongState { state }),
+        };
+        self.check_group(joiner)?;
+        if let (None, Some(source)) = (subject, &source) {
+            self.check_source(source)?;
+        }
+        if self.queue.there() >= self.policy.max_tickets as usize {
+            return Err(Refusal::Full { max_tickets: self.policy.max_tickets });
+        }
+        Ok(Decision::Accepted(VisitorJoined { at: now, ticket, number, subject, source }.into()))
+    }
+
+    /// Keeps a waiting visitor present without heartbeats. Allowed only while no seat is left for them, because
+    /// the longer time to enter would otherwise stall the sale.
+    pub(crate) fn join_waitlist(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
+        let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
+        let refused = |reason| Err(Refusal::NoWaitlist { reason });
+        match self.queue.entry(at).state {
+            state if state.is_final() => Err(Refusal::Gone { state }),
+            _ if self.state == OpeningState::Closed => Err(Refusal::WrongState { state: self.state }),
+            _ if self.queue.waitlist.contains(at) => Ok(Decision::Repeated),
+            _ if self.policy.waitlist_enter_within_s.is_none() => refused("off"),
+            TicketState::Waiting if self.seats_for(1, now) > 0 => refused("seats-left"),
+            TicketState::Waiting => Ok(Decision::Accepted(VisitorWaitlisted { at: now, ticket }.into())),
+            _ => refused("not-waiting"),
+        }
+    }
+
+    /// Those of `indexes` who wait and are present are away now.
+    pub(crate) fn go_away(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
+        let waits = |state| matches!(state, TicketState::Lobby | TicketState::Waiting);
+        let tickets = self.those_of(indexes, waits)?;
+        Ok(Decision::Accepted(VisitorsWentAway { at: now, tickets }.into()))
+    }
+
+    /// Those of `indexes` who were away are back in their old places.
+    pub(crate) fn come_back(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
+        let tickets = self.those_of(indexes, |state| state == TicketState::Away)?;
+        Ok(Decision::Accepted(VisitorsReturned { at: now, tickets }.into()))
+    }
+
+    fn those_of(&self, indexes: &[u32], are: impl Fn(TicketState) -> bool) -> Result<Vec<Ticket>, Refusal> {
+        // Each is named once, whoever noticed it twice.
+        let indexes: BTreeSet<u32> = indexes.iter().copied().collect();
+        let is = |index: &u32| {
+            self.queue.state_at(*index).is_some_and(&are) && !self.queue.waitlist.contains(*index)
+        };
+        let those = indexes.into_iter().filter(is).take(MAX_MEMBERS);
+        let tickets: Vec<Ticket> = those.map(|index| self.queue.ticket_at(index)).collect();
+        // Presence ends with the opening.
+        let nothing = tickets.is_empty() || self.state == OpeningState::Closed;
+        if nothing { Err(Refusal::NotDue) } else { Ok(tickets) }
+    }
+}

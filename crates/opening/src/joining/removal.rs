@@ -1,0 +1,68 @@
+//! Operators remove queue tickets, singly or by source.
+
+use usher_events::event::{EndedVisit, TicketState, TicketsRemoved};
+use usher_events::ids::{Source, Ticket};
+use usher_events::time::Timestamp;
+
+use crate::admission::seat_window::members;
+use crate::schedule::check_text;
+use crate::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
+
+impl Opening {
+    pub(crate) fn remove(&self, now: Timestamp, ticket: Ticket, reason: &str) -> Result<Decision, Refusal> {
+        let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
+        match self.queue.entry(at).state {
+            _ if self.queue.removed.contains(at) => Ok(Decision::Repeated),
+            state if state.is_final() => Err(Refusal::Gone { state }),
+            _ => self.removal(now, [ticket].into_iter(), None, reason),
+        }
+    }
+
+    /// Removes as many of a source's live tickets as one event can list. The caller repeats this for the rest.
+    pub(crate) fn remove_source(
+        &self,
+        now: Timestamp,
+        source: Source,
+        signed_in: bool,
+        reason: &str,
+    ) -> Result<Decision, Refusal> {
+        self.queue.sources.get(&source).ok_or(Refusal::UnknownSource)?;
+        let live = self
+            .queue
+            .sources
+            .tickets(&source, signed_in)
+            .filter(|at| !self.queue.entry(*at).state.is_final());
+        self.removal(now, live.map(|at| self.queue.ticket_at(at)), Some(source), reason)
+    }
+
+    fn removal(
+        &self,
+        now: Timestamp,
+        tickets: impl Iterator<Item = Ticket>,
+        source: Option<Source>,
+        reason: &str,
+    ) -> Result<Decision, Refusal> {
+        check_text("reason", reason)?;
+        let visits = as_many_as_fit(tickets.map(|ticket| self.removed_visit(ticket)), members);
+        if visits.is_empty() {
+            return Ok(Decision::Already);
+        }
+        Ok(Decision::Accepted(TicketsRemoved { at: now, visits, source, reason: reason.to_owned() }.into()))
+    }
+
+    fn removed_visit(&self, ticket: Ticket) -> EndedVisit {
+        let mut visit = self.ended_visit(ticket, TicketState::Spent);
+        let slow = self.slow_holds(&ticket).filter(|(_, hold)| hold.ticket == ticket);
+        visit.released.extend(slow.map(|(id, hold)| self.released(id, hold)));
+        visit
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    pub(crate) fn tickets_removed(&mut self, event: &TicketsRemoved) -> Result<(), ApplyError> {
+        event.visits.iter().try_for_each(|visit| {
+            self.visit_ended(visit.ticket, visit.state, &visit.released)?;
+            self.queue.mark_removed(&visit.ticket)
+        })
+    }
+}
