@@ -19,7 +19,7 @@ pub use self::ids::schedule_id;
 use super::bookings::check_ins::Arrival;
 use super::choosing::Best;
 use super::joining::Joiner;
-use super::queue::entries::Numbering;
+use super::queue::Numbering;
 use super::showings::ShowingPatch;
 
 /// A command with all that its decision may depend on.

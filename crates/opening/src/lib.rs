@@ -16,6 +16,7 @@ mod command;
 mod deprecated;
 mod draw;
 mod holds;
+mod indexes;
 mod inventory;
 mod joining;
 mod queue;
@@ -58,9 +59,9 @@ pub use inventory::alternative::Alternative;
 pub use inventory::{Hall, NamedSeats};
 pub use joining::presence;
 pub use joining::{Joiner, Pseudonyms};
+pub use queue::Numbering;
 pub use queue::Queue;
-pub use queue::entries::Numbering;
-pub use queue::sources::{ReportedSource, SourceFigures};
+pub use queue::{ReportedSource, SourceFigures};
 pub use refusal::{KeptSeat, Refusal, SeatConflict, SeatProblem};
 pub use resource::Resource;
 pub use showings::ShowingPatch;
@@ -68,6 +69,7 @@ pub use timers::Due;
 
 use admission::seat_window::Visit;
 use holds::{Choice, Hold, Visitor};
+use indexes::TicketIndex;
 use inventory::ShowingSeats;
 use inventory::availability::Stock;
 use joining::subjects::Subjects;
@@ -159,7 +161,7 @@ pub struct Opening {
     subjects: Subjects,
     /// Of who has more than one ticket: which was the first, for each later
     /// one, by their places in the queue's list.
-    first_tickets: HashMap<u32, u32>,
+    first_tickets: HashMap<TicketIndex, TicketIndex>,
     serving_number: u32,
     /// When the rate allows the next admission.
     next_admission_at: Timestamp,
@@ -192,7 +194,7 @@ pub struct Opening {
 struct Remembered {
     digest: Hash,
     /// The visitor that it was about, by their place in the queue's list.
-    visitor: Option<u32>,
+    visitor: Option<TicketIndex>,
 }
 
 impl Opening {
@@ -264,13 +266,13 @@ impl Opening {
             Command::RemoveSource { source, signed_in, reason } => {
                 self.remove_source(now, *source, *signed_in, reason)
             }
-            Command::RuleSource { source, rule } => self.rule_source(now, *source, *rule),
+            Command::RuleSource { source, rule } => self.queue.sources().set_rule(now, *source, *rule),
             Command::Leave { ticket } => self.leave(now, *ticket),
             Command::Enter { ticket } => self.enter(now, *ticket),
             Command::LeaveWindow { ticket } => self.leave_window(now, *ticket),
             Command::AskWhenOver | Command::AskSubjects | Command::AskSources => Ok(Decision::Already),
             Command::AskTicket { ticket } => self.ask_ticket(ticket),
-            Command::AskReceipt { ticket } => self.entry_of(ticket).map(|_| Decision::Already),
+            Command::AskReceipt { ticket } => self.queue.require(ticket).map(|_| Decision::Already),
             Command::AskBooking { booking } => {
                 self.known_booking(&request.actor, *booking).map(|_| Decision::Already)
             }
@@ -389,7 +391,7 @@ impl Opening {
             }
             Event::VisitorWaitlisted(event) => self.queue.waitlisted(&event.ticket)?,
             Event::TicketsRemoved(event) => self.tickets_removed(event)?,
-            Event::SourceRuled(event) => self.queue.sources.ruled(event),
+            Event::SourceRuled(event) => self.queue.source_ruled(event),
             Event::SeatsBlocked(event) => self.blocked(event)?,
             Event::SeatsUnblocked(event) => self.seats_blocked(&event.showing, &event.seats, false)?,
             Event::SeatsHeld(event) => self.seats_held(event)?,

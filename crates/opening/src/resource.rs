@@ -14,7 +14,7 @@ use usher_events::time::{Timestamp, rfc3339};
 
 use super::CheckIn;
 use super::inventory::NamedSeats;
-use super::queue::sources::{ReportedSource, SourceFigures};
+use super::queue::{ReportedSource, SourceFigures};
 
 /// What a showing says of itself.
 #[derive(Debug, Clone, PartialEq, Serialize)]

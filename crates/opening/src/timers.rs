@@ -1,7 +1,5 @@
 //! Timers: what an opening does by itself, and when.
 
-use std::collections::BTreeSet;
-
 use usher_events::event::{
     OpeningClosed, OpeningDrained, OpeningOpened, RefusalsCounted, TAKEOVER_GRACE_S, TicketState,
 };
@@ -95,7 +93,6 @@ impl Opening {
     /// that are due go: what frees slots before admissions, holds before the
     /// visits that they belong to, and nobody is admitted into the end.
     fn timers(&self, now: Timestamp) -> impl Iterator<Item = (Timer, Option<Timestamp>)> {
-        let first = |order: &BTreeSet<(Timestamp, u32)>| order.first().map(|(time, _)| *time);
         [
             (Timer::WithholdSeats, self.has_seats_to_withhold().then(Timestamp::default)),
             (Timer::StartPhase, self.next_phase_at()),
@@ -106,8 +103,8 @@ impl Opening {
             (Timer::OpenSeats, self.seats_due()),
             (Timer::ExpireHolds, self.ending_holds.first().map(|(time, _)| *time)),
             (Timer::CallOff, self.next_called_off().map(|_| Timestamp::default())),
-            (Timer::ExpireAdmissions, first(&self.queue.entering)),
-            (Timer::EndVisits, first(&self.queue.leaving)),
+            (Timer::ExpireAdmissions, self.queue.next_admission_expiry()),
+            (Timer::EndVisits, self.queue.next_visit_end()),
             (Timer::Close, self.close_due()),
             (Timer::AdmitNext, self.admission_due(now)),
         ]
@@ -214,7 +211,7 @@ impl Opening {
             | Command::Leave { ticket } => self.ticket_resource(ticket),
             Command::RemoveSource { source, .. } | Command::RuleSource { source, .. } => self
                 .queue
-                .sources
+                .sources()
                 .get(source)
                 .map_or(Resource::Nothing {}, |figures| Resource::Source(*figures)),
             Command::AskSources => self.source_report(),

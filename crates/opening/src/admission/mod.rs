@@ -2,7 +2,7 @@
 
 pub(crate) mod seat_window;
 
-use usher_events::event::{AdmissionsExpired, Admitted, PolicyChanged, TicketState, VisitorsAdmitted};
+use usher_events::event::{AdmissionsExpired, Admitted, PolicyChanged, VisitorsAdmitted};
 use usher_events::ids::AdmissionId;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
@@ -20,7 +20,7 @@ const MINUTE_MS: i64 = 60_000;
 impl Opening {
     /// Slots of the seat window that nobody has.
     pub(crate) fn free_slots(&self) -> u32 {
-        let taken = self.queue.count(TicketState::Admitted) + self.queue.count(TicketState::Inside);
+        let taken = self.queue.admitted_or_inside();
         self.policy.capacity.saturating_sub(taken)
     }
 
@@ -76,7 +76,7 @@ impl Opening {
             return Err(Refusal::NotDue);
         }
         let count = self.seats_for(self.allowed(now).min(self.free_slots()), now);
-        let admitted = self.first_present(count);
+        let admitted = self.queue.next_to_admit(count);
         if admitted.is_empty() {
             return Err(Refusal::NotDue);
         }
@@ -97,7 +97,7 @@ impl Opening {
         if count == 0 || count as usize > MAX_MEMBERS {
             return Err(Refusal::invalid("count", format!("expected 1 to {MAX_MEMBERS}")));
         }
-        let admitted = self.first_present(count.min(self.free_slots()));
+        let admitted = self.queue.next_to_admit(count.min(self.free_slots()));
         if admitted.is_empty() {
             return Err(Refusal::NothingToAdmit {
                 free_slots: self.free_slots(),
@@ -105,14 +105,6 @@ impl Opening {
             });
         }
         Ok(Decision::Accepted(self.admission(now, Some(admission), admitted, self.next_admission_at).into()))
-    }
-
-    /// An event has one deadline, so it lists either visitors on the waitlist or others.
-    fn first_present(&self, count: u32) -> Vec<Admitted> {
-        let mut next = self.queue.next_present().take((count as usize).min(MAX_MEMBERS)).peekable();
-        let waitlist = next.peek().is_some_and(|(first, _)| self.queue.is_waitlisted(first));
-        let next = next.take_while(|(ticket, _)| self.queue.is_waitlisted(ticket) == waitlist);
-        next.map(|(ticket, number)| Admitted { ticket, number }).collect()
     }
 
     fn admission(
@@ -139,10 +131,9 @@ impl Opening {
     /// Who did not enter in time is away with the place kept, or spent.
     pub(crate) fn expire_admissions(&self, now: Timestamp) -> Result<Decision, Refusal> {
         let (mut away, mut spent) = (Vec::new(), Vec::new());
-        let due = self.queue.entering.iter().take_while(|(deadline, _)| *deadline <= now);
-        for (_, at) in due.take(MAX_MEMBERS) {
-            let keeps = u32::from(self.queue.entry(*at).misses) < self.policy.misses;
-            if keeps { &mut away } else { &mut spent }.push(self.queue.ticket_at(*at));
+        for at in self.queue.expired_admissions(now).take(MAX_MEMBERS) {
+            let keeps = u32::from(self.queue.entry(at).misses) < self.policy.misses;
+            if keeps { &mut away } else { &mut spent }.push(self.queue.ticket_at(at));
         }
         if away.is_empty() && spent.is_empty() {
             return Err(Refusal::NotDue);
@@ -171,10 +162,7 @@ impl Opening {
     }
 
     pub(crate) fn admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {
-        for admitted in &event.admitted {
-            self.queue.set_state_of(&admitted.ticket, TicketState::Admitted)?;
-            self.queue.set_deadline_of(&admitted.ticket, event.enter_by);
-        }
+        self.queue.admitted(event)?;
         self.serving_number = event.serving_number;
         self.next_admission_at = event.next_admission_at;
         match event.admission {

@@ -6,7 +6,7 @@ use usher_events::ids::Ticket;
 use usher_events::states::{HoldState, OpeningState};
 use usher_events::time::Timestamp;
 
-use crate::queue::entries::Entry;
+use crate::queue::Entry;
 use crate::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
 
 /// A visit under way: what bounds it, whatever becomes of its holds.
@@ -23,7 +23,7 @@ pub(crate) struct Visit {
 impl Opening {
     /// Enters the seat window, or says whose turn it is.
     pub(crate) fn enter(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
-        let entry = self.entry_of(&ticket)?;
+        let entry = self.queue.require(&ticket)?;
         match entry.state {
             TicketState::Inside => Ok(Decision::Already),
             state if state.is_final() => Err(Refusal::Gone { state }),
@@ -49,7 +49,7 @@ impl Opening {
 
     /// Leaves the seat window; live holds go with the visit.
     pub(crate) fn leave_window(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
-        let entry = self.entry_of(&ticket)?;
+        let entry = self.queue.require(&ticket)?;
         match entry.state {
             TicketState::Inside => {
                 let visit = self.ended_visit(ticket, TicketState::Left);
@@ -62,7 +62,7 @@ impl Opening {
 
     /// Gives the place up, wherever the ticket stands.
     pub(crate) fn leave(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
-        let entry = self.entry_of(&ticket)?;
+        let entry = self.queue.require(&ticket)?;
         if entry.state.is_final() {
             return Ok(Decision::Repeated);
         }
@@ -72,8 +72,7 @@ impl Opening {
 
     /// Visits whose time is over. Who booked is done, who did not is spent.
     pub(crate) fn end_visits(&self, now: Timestamp) -> Result<Decision, Refusal> {
-        let due = self.queue.leaving.iter().take_while(|(deadline, _)| *deadline <= now);
-        let ended = due.map(|(_, at)| self.ended_visit(self.queue.ticket_at(*at), TicketState::Spent));
+        let ended = self.queue.expired_visits(now).map(|ticket| self.ended_visit(ticket, TicketState::Spent));
         let visits = as_many_as_fit(ended, members);
         if visits.is_empty() {
             return Err(Refusal::NotDue);

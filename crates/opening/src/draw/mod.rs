@@ -11,7 +11,7 @@ use usher_events::ids::{CommandId, Hash, Ticket};
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-use crate::queue::tickets::Cohort;
+use crate::queue::Cohort;
 use crate::{Command, Decision, Drawn, Numbering, Opening, Refusal};
 
 /// What a seed is derived from.
@@ -53,7 +53,7 @@ struct DrawJob {
 impl HashJob {
     /// How many tickets are hashed.
     pub fn len(&self) -> usize {
-        self.cohort.places.len() as usize
+        self.cohort.len() as usize
     }
 
     /// Whether the lobby is empty.
@@ -73,7 +73,7 @@ impl HashJob {
             _ => {
                 let (_, mut tickets) = self.cohort.list();
                 sort_spread(&mut tickets, |ticket| ticket.0[0]);
-                Command::CloseLobby { cohort_root: merkle_root(&tickets), count: self.cohort.places.len() }
+                Command::CloseLobby { cohort_root: merkle_root(&tickets), count: self.cohort.len() }
             }
         }
     }

@@ -128,7 +128,7 @@ impl Opening {
         if self.state == OpeningState::Closed {
             return Err(Refusal::WrongState { state: self.state });
         }
-        match self.entry_of(ticket)?.state {
+        match self.queue.require(ticket)?.state {
             TicketState::Inside => {}
             state if state.is_final() => return Err(Refusal::Gone { state }),
             state => return Err(Refusal::NotInside { state }),

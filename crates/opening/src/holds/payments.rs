@@ -24,7 +24,7 @@ impl Opening {
         let found = self.own_live_hold(hold, ticket)?;
         if matches!(actor, Actor::Visitor(_)) && !self.visits.contains_key(&ticket) {
             // The hold has outlasted the visit, whose limit of choices would bound these.
-            return Err(Refusal::Gone { state: self.entry_of(&ticket)?.state });
+            return Err(Refusal::Gone { state: self.queue.require(&ticket)?.state });
         }
         self.check_choices(&ticket)?;
         if !self.has_room(found) {

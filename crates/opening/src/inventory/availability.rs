@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
-use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
 use crate::Opening;
@@ -36,7 +35,7 @@ impl Opening {
         if !self.policy.only_while_seats_last || self.showings.is_empty() {
             return most;
         }
-        let here = self.queue.count(TicketState::Admitted) + self.queue.count(TicketState::Inside);
+        let here = self.queue.admitted_or_inside();
         let choosing = here.saturating_sub(self.holding) as usize;
         let enough = choosing + most as usize;
         let mut left = 0;

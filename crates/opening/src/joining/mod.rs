@@ -4,8 +4,6 @@ pub mod presence;
 pub(crate) mod removal;
 pub(crate) mod subjects;
 
-use std::collections::BTreeSet;
-
 use usher_events::event::{
     TicketState, VisitorJoined, VisitorWaitlisted, VisitorsReturned, VisitorsWentAway,
 };
@@ -14,8 +12,7 @@ use usher_events::policy::MAX_TICKETS_EVER;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-use crate::queue::entries::Entry;
-use crate::{Decision, MAX_MEMBERS, Opening, Refusal};
+use crate::{Decision, Opening, Refusal, Resource};
 
 /// What is known about a join besides its ticket.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -46,13 +43,9 @@ impl Joiner {
 }
 
 impl Opening {
-    pub(crate) fn entry_of(&self, ticket: &Ticket) -> Result<Entry, Refusal> {
-        self.queue.get(ticket).ok_or(Refusal::UnknownTicket)
-    }
-
     /// Says that the ticket is there, or what became of it.
     pub(crate) fn ask_ticket(&self, ticket: &Ticket) -> Result<Decision, Refusal> {
-        match self.entry_of(ticket)?.state {
+        match self.queue.require(ticket)?.state {
             state if state.is_final() => Err(Refusal::Gone { state }),
             _ => Ok(Decision::Already),
         }
@@ -88,7 +81,8 @@ impl Opening {
         };
         self.check_group(joiner)?;
         if let (None, Some(source)) = (subject, &source) {
-            self.check_source(source)?;
+            let lobby_closes_at = (self.state == OpeningState::Scheduled).then_some(self.opens_at);
+            self.queue.sources().check_limit(source, &self.policy, lobby_closes_at)?;
         }
         if self.queue.there() >= self.policy.max_tickets as usize {
             return Err(Refusal::Full { max_tickets: self.policy.max_tickets });
@@ -104,7 +98,7 @@ impl Opening {
         match self.queue.entry(at).state {
             state if state.is_final() => Err(Refusal::Gone { state }),
             _ if self.state == OpeningState::Closed => Err(Refusal::WrongState { state: self.state }),
-            _ if self.queue.waitlist.contains(at) => Ok(Decision::Repeated),
+            _ if self.queue.is_waitlisted_at(at) => Ok(Decision::Repeated),
             _ if self.policy.waitlist_enter_within_s.is_none() => refused("off"),
             TicketState::Waiting if self.seats_for(1, now) > 0 => refused("seats-left"),
             TicketState::Waiting => Ok(Decision::Accepted(VisitorWaitlisted { at: now, ticket }.into())),
@@ -125,14 +119,14 @@ impl Opening {
         Ok(Decision::Accepted(VisitorsReturned { at: now, tickets }.into()))
     }
 
+    pub(crate) fn source_report(&self) -> Resource {
+        let holds = self.ending_holds.iter().filter_map(|(_, id)| self.holds.get(id));
+        let holds = holds.filter_map(|hold| Some((self.queue.find(&hold.ticket)?, hold.seats.len())));
+        Resource::Sources { tickets: self.queue.there(), sources: self.queue.sources().report(holds) }
+    }
+
     fn those_of(&self, indexes: &[u32], are: impl Fn(TicketState) -> bool) -> Result<Vec<Ticket>, Refusal> {
-        // Each is named once, whoever noticed it twice.
-        let indexes: BTreeSet<u32> = indexes.iter().copied().collect();
-        let is = |index: &u32| {
-            self.queue.state_at(*index).is_some_and(&are) && !self.queue.waitlist.contains(*index)
-        };
-        let those = indexes.into_iter().filter(is).take(MAX_MEMBERS);
-        let tickets: Vec<Ticket> = those.map(|index| self.queue.ticket_at(index)).collect();
+        let tickets = self.queue.watched(indexes, are);
         // Presence ends with the opening.
         let nothing = tickets.is_empty() || self.state == OpeningState::Closed;
         if nothing { Err(Refusal::NotDue) } else { Ok(tickets) }

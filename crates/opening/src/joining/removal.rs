@@ -12,7 +12,7 @@ impl Opening {
     pub(crate) fn remove(&self, now: Timestamp, ticket: Ticket, reason: &str) -> Result<Decision, Refusal> {
         let at = self.queue.find(&ticket).ok_or(Refusal::UnknownTicket)?;
         match self.queue.entry(at).state {
-            _ if self.queue.removed.contains(at) => Ok(Decision::Repeated),
+            _ if self.queue.is_removed(at) => Ok(Decision::Repeated),
             state if state.is_final() => Err(Refusal::Gone { state }),
             _ => self.removal(now, [ticket].into_iter(), None, reason),
         }
@@ -26,10 +26,10 @@ impl Opening {
         signed_in: bool,
         reason: &str,
     ) -> Result<Decision, Refusal> {
-        self.queue.sources.get(&source).ok_or(Refusal::UnknownSource)?;
+        self.queue.sources().get(&source).ok_or(Refusal::UnknownSource)?;
         let live = self
             .queue
-            .sources
+            .sources()
             .tickets(&source, signed_in)
             .filter(|at| !self.queue.entry(*at).state.is_final());
         self.removal(now, live.map(|at| self.queue.ticket_at(at)), Some(source), reason)

@@ -7,6 +7,7 @@ use usher_events::ids::{Hash, Ticket};
 use usher_events::policy::Join;
 use usher_events::time::Timestamp;
 
+use crate::indexes::TicketIndex;
 use crate::{Joiner, Opening, Pseudonyms, Refusal};
 
 /// The most tickets of one subject in one opening: taking the place over and
@@ -28,7 +29,7 @@ pub(crate) struct Subjects {
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub(crate) struct SubjectEntry {
     subject: [u8; 16],
-    at: u32,
+    at: TicketIndex,
     tickets: u8,
 }
 
@@ -71,7 +72,7 @@ impl Subjects {
     }
 
     /// The ticket at `at` is the newest one of `subject`.
-    fn set(&mut self, subject: &Hash, at: u32) {
+    fn set(&mut self, subject: &Hash, at: TicketIndex) {
         let subject = kept(subject);
         let Self { places, index } = self;
         let hash = spread(&subject);
@@ -123,12 +124,12 @@ impl Opening {
     }
 
     /// Whether the person whose newest ticket has ended may join again although they had their turn.
-    fn may_rejoin(&self, at: u32) -> bool {
+    fn may_rejoin(&self, at: TicketIndex) -> bool {
         let ticket = self.queue.ticket_at(at);
         let lost_showing =
             self.visitors.get(&self.first_ticket(&ticket)).is_some_and(|person| person.lost_showing);
         let has_room = self.policy.rejoin && self.booked_seats(&ticket) < self.policy.max_seats;
-        (lost_showing || has_room) && !self.queue.removed.contains(at)
+        (lost_showing || has_room) && !self.queue.is_removed(at)
     }
 
     /// The first ticket of the person with `ticket`: what they have is counted

@@ -1,4 +1,4 @@
-//! What becomes of the tickets of a queue.
+//! The state and number of each queue ticket.
 
 use std::sync::Arc;
 
@@ -8,10 +8,12 @@ use usher_events::background::giving_way;
 use usher_events::event::TicketState;
 use usher_events::time::Timestamp;
 
-/// What becomes of one ticket.
+use crate::indexes::TicketIndex;
+
+/// A copy of one ticket's state.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Entry {
-    /// To enter, or to leave by; only while admitted or inside.
+    /// The deadline to enter or to leave. Valid only while admitted or inside.
     pub(crate) deadline: Timestamp,
     /// 0 in the lobby.
     pub(crate) number: u32,
@@ -19,75 +21,72 @@ pub(crate) struct Entry {
     pub(crate) misses: u8,
 }
 
-/// What becomes of each ticket, by its place in the queue's list. There may be
-/// two million, and a draw gives a number to all of them while their opening's
-/// partition waits: it runs through short lists of what it needs.
+/// All entries, by ticket index, with one vector per field. A draw numbers up to two million tickets while the
+/// partition waits, so it should scan only the fields that it needs.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Entries {
-    /// 0 in the lobby.
-    pub(crate) numbers: Vec<u32>,
-    pub(crate) states: Vec<TicketState>,
-    /// To enter, or to leave by; only while admitted or inside.
-    pub(crate) deadlines: Vec<Timestamp>,
-    pub(crate) misses: Vec<u8>,
+pub(super) struct Entries {
+    pub(super) numbers: Vec<u32>,
+    pub(super) states: Vec<TicketState>,
+    pub(super) deadlines: Vec<Timestamp>,
+    pub(super) misses: Vec<u8>,
 }
 
 impl Entries {
-    pub(crate) fn push(&mut self, number: u32, state: TicketState) {
+    pub(super) fn push(&mut self, number: u32, state: TicketState) {
         self.numbers.push(number);
         self.states.push(state);
         self.deadlines.push(Timestamp::default());
         self.misses.push(0);
     }
 
-    pub(crate) fn at(&self, place: u32) -> Entry {
-        let place = place as usize;
+    pub(super) fn at(&self, at: TicketIndex) -> Entry {
+        let at = at.position();
         Entry {
-            deadline: self.deadlines[place],
-            number: self.numbers[place],
-            state: self.states[place],
-            misses: self.misses[place],
+            deadline: self.deadlines[at],
+            number: self.numbers[at],
+            state: self.states[at],
+            misses: self.misses[at],
         }
     }
 }
 
-/// The place of each number's entry.
+/// The ticket that has each number.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct ByNumber {
-    /// Of the lobby's numbers, from 1, as they were drawn; copies share it.
-    drawn: Arc<[u32]>,
-    /// Of drawn numbers that went to another ticket since.
-    moved: HashMap<u32, u32>,
-    /// How many numbers are the lobby's.
+pub(super) struct ByNumber {
+    /// The drawn order, from number 1. Shared between clones.
+    drawn: Arc<[TicketIndex]>,
+    /// Drawn numbers that were transferred to another ticket.
+    moved: HashMap<u32, TicketIndex>,
+    /// How many numbers the draw assigns.
     lobby: u32,
-    /// Of the numbers after the lobby's.
-    later: Vec<u32>,
+    /// The numbers after the drawn ones.
+    later: Vec<TicketIndex>,
 }
 
 impl ByNumber {
-    /// So many numbers are the lobby's from now on.
-    pub(crate) fn close_lobby(&mut self, lobby: u32) {
+    /// Reserves the first `lobby` numbers for the draw.
+    pub(super) fn close_lobby(&mut self, lobby: u32) {
         self.lobby = lobby;
     }
 
-    pub(crate) fn draw(&mut self, drawn: &Numbering) {
-        self.drawn = Arc::clone(&drawn.places);
+    pub(super) fn draw(&mut self, drawn: &Numbering) {
+        self.drawn = Arc::clone(&drawn.order);
     }
 
-    pub(crate) fn set(&mut self, number: u32, place: u32) {
+    pub(super) fn set(&mut self, number: u32, at: TicketIndex) {
         let Some(later) = number.checked_sub(self.lobby + 1) else {
-            self.moved.insert(number, place);
+            self.moved.insert(number, at);
             return;
         };
         let later = later as usize;
         if self.later.len() <= later {
-            self.later.resize(later + 1, u32::MAX);
+            self.later.resize(later + 1, u32::MAX.into());
         }
-        self.later[later] = place;
+        self.later[later] = at;
     }
 
-    /// The place of a number that was given.
-    pub(crate) fn at(&self, number: u32) -> u32 {
+    /// `number` must have been assigned.
+    pub(super) fn at(&self, number: u32) -> TicketIndex {
         match number.checked_sub(self.lobby + 1) {
             Some(later) => self.later[later as usize],
             None => self.moved.get(&number).copied().unwrap_or_else(|| self.drawn[number as usize - 1]),
@@ -95,29 +94,28 @@ impl ByNumber {
     }
 }
 
-/// The drawn numbers by the entries' places in the queue's list, which are
-/// the same wherever the same log is folded: made once, in another thread, so
-/// that no fold looks a million tickets up.
+/// The result of a draw by ticket index, which is the same on every instance that folds the same log. It is
+/// computed once, on another thread, so that no fold has to look up a million tickets.
 #[derive(Debug, Default, PartialEq)]
 pub struct Numbering {
-    /// The place of each number's entry, from number 1.
-    pub(crate) places: Arc<[u32]>,
-    /// Each place's number; 0: none.
-    pub(crate) numbers: Arc<[u32]>,
+    /// The ticket that has each number, from number 1.
+    pub(super) order: Arc<[TicketIndex]>,
+    /// Each ticket's number, by ticket index, or 0 if it was not in the draw.
+    pub(super) numbers: Arc<[u32]>,
 }
 
 impl Numbering {
-    /// Numbers, from 1, the entries at `places`.
-    pub(crate) fn new(places: Vec<u32>) -> Self {
-        let len = places.iter().max().map_or(0, |last| *last as usize + 1);
+    /// Numbers the tickets in `order`, from 1.
+    pub(crate) fn new(order: Vec<TicketIndex>) -> Self {
+        let len = order.iter().max().map_or(0, |last| last.position() + 1);
         let mut numbers = vec![0; len];
-        for (number, at) in giving_way((1..).zip(&places)) {
-            numbers[*at as usize] = number;
+        for (number, at) in giving_way((1..).zip(&order)) {
+            numbers[at.position()] = number;
         }
-        Self { places: places.into(), numbers: numbers.into() }
+        Self { order: order.into(), numbers: numbers.into() }
     }
 
-    /// Each place's number; 0: none.
+    /// Each ticket's number, by ticket index, or 0 if it was not in the draw.
     pub fn numbers(&self) -> Arc<[u32]> {
         Arc::clone(&self.numbers)
     }

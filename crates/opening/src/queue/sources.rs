@@ -7,10 +7,11 @@ use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
 use usher_events::event::{SourceRule, SourceRuled};
 use usher_events::ids::Source;
-use usher_events::states::OpeningState;
+use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use crate::{Decision, Opening, Refusal, Resource};
+use crate::indexes::TicketIndex;
+use crate::{Decision, Refusal};
 
 /// How many sources a report lists by size, and how many more because they have a rule.
 const REPORTED: usize = 20;
@@ -66,106 +67,60 @@ impl Sources {
         self.figures.get(*self.index.get(source)? as usize)
     }
 
-    fn origin(&self, ticket: u32) -> Origin {
-        self.origins.get(ticket as usize).copied().unwrap_or_default()
+    fn origin(&self, ticket: TicketIndex) -> Origin {
+        self.origins.get(ticket.position()).copied().unwrap_or_default()
     }
 
     /// The indexes of a source's tickets, in any state.
-    pub(crate) fn tickets(&self, source: &Source, with_claims: bool) -> impl Iterator<Item = u32> {
+    pub(crate) fn tickets(&self, source: &Source, with_claims: bool) -> impl Iterator<Item = TicketIndex> {
         let index = self.index.get(source).map(|index| *index as usize);
-        let origins = (0..).zip(&self.origins);
+        let origins = self.origins.iter().enumerate();
         let wanted = move |origin: &Origin| origin.index() == index && (with_claims || !origin.has_claim());
-        origins.filter(move |(_, origin)| index.is_some() && wanted(origin)).map(|(at, _)| at)
+        origins
+            .filter(move |(_, origin)| index.is_some() && wanted(origin))
+            .map(|(at, _)| TicketIndex::new(at))
     }
 
-    // --- fold -------------------------------------------------------------
-
-    pub(crate) fn joined(&mut self, ticket: u32, source: Source, has_claim: bool) {
-        let figures = &mut self.figures;
-        let index = *self.index.entry(source).or_insert_with(|| {
-            figures.push(SourceFigures { source, ..SourceFigures::default() });
-            u32::try_from(figures.len() - 1).unwrap_or(0)
-        });
-        self.begin(ticket, Origin((index + 1) << 1 | u32::from(has_claim)));
-    }
-
-    /// A place keeps the source that it joined from.
-    pub(crate) fn moved(&mut self, from: u32, to: u32) {
-        if self.origin(from).index().is_some() {
-            self.begin(to, self.origin(from));
-        }
-    }
-
-    fn begin(&mut self, ticket: u32, origin: Origin) {
-        self.origins.resize(self.origins.len().max(ticket as usize + 1), Origin::default());
-        self.origins[ticket as usize] = origin;
-        if let Some(live) = self.live(ticket) {
-            *live += 1;
-        }
-    }
-
-    pub(crate) fn ended(&mut self, ticket: u32) {
-        if let Some(live) = self.live(ticket) {
-            *live = live.saturating_sub(1);
-        }
-    }
-
-    pub(crate) fn removed(&mut self, ticket: u32) {
-        if let Some(index) = self.origin(ticket).index() {
-            self.figures[index].removed += 1;
-        }
-    }
-
-    fn live(&mut self, ticket: u32) -> Option<&mut u32> {
-        let origin = self.origin(ticket);
-        let figures = &mut self.figures[origin.index()?];
-        Some(if origin.has_claim() { &mut figures.signed_in } else { &mut figures.tickets })
-    }
-
-    pub(crate) fn ruled(&mut self, event: &SourceRuled) {
-        if let Some(index) = self.index.get(&event.source) {
-            self.figures[*index as usize].rule = event.rule;
-        }
-    }
-}
-
-impl Opening {
-    /// Whether `source` may have one more ticket without a claim.
-    pub(crate) fn check_source(&self, source: &Source) -> Result<(), Refusal> {
-        let (Some(in_draw), Some(figures)) = (self.policy.max_per_source, self.queue.sources.get(source))
-        else {
+    /// Refuses unless `source` may have one more ticket without a claim. `lobby_closes_at` is set while the lobby
+    /// is open.
+    pub(crate) fn check_limit(
+        &self,
+        source: &Source,
+        policy: &Policy,
+        lobby_closes_at: Option<Timestamp>,
+    ) -> Result<(), Refusal> {
+        let (Some(in_draw), Some(figures)) = (policy.max_per_source, self.get(source)) else {
             return Ok(());
         };
-        let after_draw = self.policy.max_per_source_after_draw.unwrap_or(in_draw);
-        let is_lobby = self.state == OpeningState::Scheduled;
-        let max_tickets = if is_lobby { in_draw } else { after_draw };
+        let after_draw = policy.max_per_source_after_draw.unwrap_or(in_draw);
+        let max_tickets = if lobby_closes_at.is_some() { in_draw } else { after_draw };
         match figures.rule {
             SourceRule::Blocked => Err(Refusal::SourceBlocked),
             SourceRule::Limited if figures.tickets >= max_tickets => {
-                let retry_at = (is_lobby && figures.tickets < after_draw).then_some(self.opens_at);
+                let retry_at = lobby_closes_at.filter(|_| figures.tickets < after_draw);
                 Err(Refusal::SourceLimit { max_tickets, retry_at })
             }
             SourceRule::Limited | SourceRule::Exempt => Ok(()),
         }
     }
 
-    pub(crate) fn rule_source(
+    pub(crate) fn set_rule(
         &self,
         now: Timestamp,
         source: Source,
         rule: SourceRule,
     ) -> Result<Decision, Refusal> {
-        if self.queue.sources.get(&source).ok_or(Refusal::UnknownSource)?.rule == rule {
+        if self.get(&source).ok_or(Refusal::UnknownSource)?.rule == rule {
             return Ok(Decision::Already);
         }
         Ok(Decision::Accepted(SourceRuled { at: now, source, rule }.into()))
     }
 
-    /// The largest sources, and then others with a rule, so that an operator can undo it.
-    pub(crate) fn source_report(&self) -> Resource {
-        let sources = &self.queue.sources;
+    /// The largest sources, and then others with a rule, so that an operator can undo it. `holds` has the ticket
+    /// and the seat count of each live hold.
+    pub(crate) fn report(&self, holds: impl Iterator<Item = (TicketIndex, usize)>) -> Vec<ReportedSource> {
         let mut smallest_first = BinaryHeap::with_capacity(REPORTED + 1);
-        for (index, figures) in sources.figures.iter().enumerate() {
+        for (index, figures) in self.figures.iter().enumerate() {
             let size = Reverse((figures.tickets + figures.signed_in, Reverse(index)));
             let is_full = smallest_first.len() == REPORTED;
             if size.0.0 > 0 && (!is_full || smallest_first.peek().is_some_and(|smallest| size < *smallest)) {
@@ -177,19 +132,69 @@ impl Opening {
         }
         let largest: Vec<usize> =
             smallest_first.into_sorted_vec().into_iter().map(|size| size.0.1.0).collect();
-        let has_rule = |index: &usize| sources.figures[*index].rule != SourceRule::Limited;
-        let ruled = (0..sources.figures.len()).filter(has_rule).filter(|index| !largest.contains(index));
+        let has_rule = |index: &usize| self.figures[*index].rule != SourceRule::Limited;
+        let ruled = (0..self.figures.len()).filter(has_rule).filter(|index| !largest.contains(index));
 
         let mut held = HashMap::<usize, usize>::new();
-        for hold in self.ending_holds.iter().filter_map(|(_, id)| self.holds.get(id)) {
-            if let Some(index) = self.queue.find(&hold.ticket).and_then(|at| sources.origin(at).index()) {
-                *held.entry(index).or_default() += hold.seats.len();
+        for (ticket, seats) in holds {
+            if let Some(index) = self.origin(ticket).index() {
+                *held.entry(index).or_default() += seats;
             }
         }
         let reported = largest.iter().copied().chain(ruled.take(REPORTED)).map(|index| ReportedSource {
-            figures: sources.figures[index],
+            figures: self.figures[index],
             held_seats: held.get(&index).copied().unwrap_or(0),
         });
-        Resource::Sources { tickets: self.queue.there(), sources: reported.collect() }
+        reported.collect()
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    pub(super) fn joined(&mut self, ticket: TicketIndex, source: Source, has_claim: bool) {
+        let figures = &mut self.figures;
+        let index = *self.index.entry(source).or_insert_with(|| {
+            figures.push(SourceFigures { source, ..SourceFigures::default() });
+            u32::try_from(figures.len() - 1).unwrap_or(0)
+        });
+        self.begin(ticket, Origin((index + 1) << 1 | u32::from(has_claim)));
+    }
+
+    /// A transferred ticket keeps the source of the original join.
+    pub(super) fn moved(&mut self, from: TicketIndex, to: TicketIndex) {
+        if self.origin(from).index().is_some() {
+            self.begin(to, self.origin(from));
+        }
+    }
+
+    fn begin(&mut self, ticket: TicketIndex, origin: Origin) {
+        self.origins.resize(self.origins.len().max(ticket.position() + 1), Origin::default());
+        self.origins[ticket.position()] = origin;
+        if let Some(live) = self.live(ticket) {
+            *live += 1;
+        }
+    }
+
+    pub(super) fn ended(&mut self, ticket: TicketIndex) {
+        if let Some(live) = self.live(ticket) {
+            *live = live.saturating_sub(1);
+        }
+    }
+
+    pub(super) fn removed(&mut self, ticket: TicketIndex) {
+        if let Some(index) = self.origin(ticket).index() {
+            self.figures[index].removed += 1;
+        }
+    }
+
+    fn live(&mut self, ticket: TicketIndex) -> Option<&mut u32> {
+        let origin = self.origin(ticket);
+        let figures = &mut self.figures[origin.index()?];
+        Some(if origin.has_claim() { &mut figures.signed_in } else { &mut figures.tickets })
+    }
+
+    pub(super) fn ruled(&mut self, event: &SourceRuled) {
+        if let Some(index) = self.index.get(&event.source) {
+            self.figures[*index as usize].rule = event.rule;
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! The list of all tickets of a queue, and places in it.
+//! The list of a queue's tickets, and sets of indexes into it.
 
 use std::sync::Arc;
 
@@ -6,29 +6,28 @@ use serde::{Deserialize, Serialize};
 use usher_events::background::giving_way;
 use usher_events::ids::Ticket;
 
-/// Tickets of one chunk. A copy of the newest ones takes microseconds.
+use crate::indexes::TicketIndex;
+
+/// Tickets per chunk. Cloning an incomplete chunk takes microseconds.
 const CHUNK: usize = 4_096;
 
 /// Tickets in the order in which they were added, which never changes.
 ///
-/// Copies share what they have in common, so that another thread is given a
-/// million at no cost.
+/// Clones share the complete chunks, so handing a million tickets to another thread is cheap.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(from = "Vec<Ticket>", into = "Vec<Ticket>")]
-pub(crate) struct Tickets {
-    /// Full ones.
+pub(super) struct Tickets {
     chunks: Vec<Arc<[Ticket]>>,
-    /// Those since, fewer than a chunk: each copy's own, so that adding one
-    /// asks nobody whether it is shared.
+    /// The incomplete chunk. Each clone has its own, so that `push` needs no check for sharing.
     newest: Vec<Ticket>,
 }
 
 impl Tickets {
-    pub(crate) fn len(&self) -> usize {
+    pub(super) fn len(&self) -> usize {
         self.chunks.len() * CHUNK + self.newest.len()
     }
 
-    pub(crate) fn push(&mut self, ticket: Ticket) {
+    pub(super) fn push(&mut self, ticket: Ticket) {
         self.newest.push(ticket);
         if self.newest.len() == CHUNK {
             self.chunks.push(self.newest.as_slice().into());
@@ -36,20 +35,20 @@ impl Tickets {
         }
     }
 
-    /// The ticket at `place`, which is less than the list's length.
-    pub(crate) fn at(&self, place: u32) -> &Ticket {
-        let (chunk, place) = (place as usize / CHUNK, place as usize % CHUNK);
+    /// `index` must be less than the list's length.
+    pub(super) fn at(&self, index: u32) -> &Ticket {
+        let (chunk, index) = (index as usize / CHUNK, index as usize % CHUNK);
         match self.chunks.get(chunk) {
-            Some(chunk) => &chunk[place],
-            None => &self.newest[place],
+            Some(chunk) => &chunk[index],
+            None => &self.newest[index],
         }
     }
 
-    pub(crate) fn last(&self) -> Option<&Ticket> {
+    pub(super) fn last(&self) -> Option<&Ticket> {
         self.newest.last().or_else(|| self.chunks.last()?.last())
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Ticket> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Ticket> {
         self.chunks.iter().flat_map(|chunk| chunk.iter()).chain(&self.newest)
     }
 }
@@ -67,25 +66,24 @@ impl From<Tickets> for Vec<Ticket> {
     }
 }
 
-/// A set of places in the list, a bit each.
+/// A bit set of indexes.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct IndexSet {
+pub(super) struct IndexSet {
     words: Vec<u64>,
     len: u32,
 }
 
 impl IndexSet {
-    /// How many there are.
-    pub(crate) fn len(&self) -> u32 {
+    pub(super) fn len(&self) -> u32 {
         self.len
     }
 
-    pub(crate) fn contains(&self, place: u32) -> bool {
-        self.words.get(place as usize / 64).is_some_and(|word| word >> (place % 64) & 1 == 1)
+    pub(super) fn contains(&self, index: u32) -> bool {
+        self.words.get(index as usize / 64).is_some_and(|word| word >> (index % 64) & 1 == 1)
     }
 
-    pub(crate) fn insert(&mut self, place: u32) {
-        let (word, bit) = (place as usize / 64, 1 << (place % 64));
+    pub(super) fn insert(&mut self, index: u32) {
+        let (word, bit) = (index as usize / 64, 1 << (index % 64));
         if self.words.len() <= word {
             self.words.resize(word + 1, 0);
         }
@@ -93,16 +91,16 @@ impl IndexSet {
         self.words[word] |= bit;
     }
 
-    pub(crate) fn remove(&mut self, place: u32) {
-        let bit = 1 << (place % 64);
-        if let Some(word) = self.words.get_mut(place as usize / 64).filter(|word| **word & bit != 0) {
+    pub(super) fn remove(&mut self, index: u32) {
+        let bit = 1 << (index % 64);
+        if let Some(word) = self.words.get_mut(index as usize / 64).filter(|word| **word & bit != 0) {
             *word &= !bit;
             self.len -= 1;
         }
     }
 
     /// In ascending order.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = u32> {
+    pub(super) fn iter(&self) -> impl Iterator<Item = u32> {
         (0..).zip(&self.words).flat_map(|(at, word)| {
             let ones = std::iter::successors(Some(*word), |rest| Some(rest & rest.wrapping_sub(1)));
             ones.take_while(|rest| *rest != 0).map(move |rest| at * 64 + rest.trailing_zeros())
@@ -110,19 +108,27 @@ impl IndexSet {
     }
 }
 
-/// Who takes part in a draw: listed only where there is time for it.
+/// The tickets in a draw. Cheap to create, so that the slow listing can run on another thread.
 #[derive(Debug, Clone)]
 pub(crate) struct Cohort {
-    pub(crate) tickets: Tickets,
-    pub(crate) places: IndexSet,
+    tickets: Tickets,
+    members: IndexSet,
 }
 
 impl Cohort {
-    /// The cohort's places and tickets, in the order in which they joined.
-    pub(crate) fn list(&self) -> (Vec<u32>, Vec<Ticket>) {
-        let places: Vec<u32> = giving_way(self.places.iter()).collect();
-        let tickets = giving_way(&places).map(|place| *self.tickets.at(*place)).collect();
-        (places, tickets)
+    pub(super) fn new(tickets: Tickets, members: IndexSet) -> Self {
+        Self { tickets, members }
+    }
+
+    pub(crate) fn len(&self) -> u32 {
+        self.members.len()
+    }
+
+    /// The members' indexes and tickets, in joining order.
+    pub(crate) fn list(&self) -> (Vec<TicketIndex>, Vec<Ticket>) {
+        let indexes: Vec<TicketIndex> = giving_way(self.members.iter()).map(TicketIndex::from).collect();
+        let tickets = giving_way(&indexes).map(|at| *self.tickets.at((*at).into())).collect();
+        (indexes, tickets)
     }
 }
 

@@ -41,10 +41,7 @@ impl Opening {
         let ((showing, seats), within_s) = due.ok_or(Refusal::NotDue)?;
         let hall = self.hall_of(*showing as usize).ok_or(Refusal::NotDue)?;
         // A partner who is inside already could otherwise poll until the seats are back.
-        let inside = self.queue.leaving.last().map(|(leave_by, _)| *leave_by);
-        let admitted =
-            self.queue.entering.last().map(|(enter_by, _)| enter_by.plus_s(self.policy.stay_for_s));
-        let from = [inside, admitted].into_iter().flatten().fold(now, Timestamp::max);
+        let from = self.queue.last_visit_end(self.policy.stay_for_s).map_or(now, |end| end.max(now));
         let delay_ms = 1 + ((i64::from(within_s) * 1_000 * i64::from(random)) >> u32::BITS);
         let withheld = SeatsBlocked {
             at: now,

@@ -1,0 +1,222 @@
+//! How events change the queue.
+
+use usher_events::event::{SourceRuled, TicketMoved, TicketState, VisitorJoined, VisitorsAdmitted};
+use usher_events::ids::Ticket;
+use usher_events::time::Timestamp;
+
+use super::entries::Entries;
+use super::{Deadlines, Entry, Numbering, Queue};
+use crate::ApplyError;
+use crate::indexes::TicketIndex;
+
+impl Queue {
+    pub(crate) fn joined(&mut self, event: &VisitorJoined) {
+        let state = if event.number.is_some() { TicketState::Waiting } else { TicketState::Lobby };
+        let at = self.add(event.ticket, event.number.unwrap_or(0), state);
+        if let Some(source) = event.source {
+            self.sources.joined(at, source, event.subject.is_some());
+        }
+    }
+
+    pub(crate) fn waitlisted(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
+        self.waitlist.insert(self.known(ticket)?.into());
+        Ok(())
+    }
+
+    pub(crate) fn mark_removed(&mut self, ticket: &Ticket) -> Result<(), ApplyError> {
+        let at = self.known(ticket)?;
+        self.removed.insert(at.into());
+        self.sources.removed(at);
+        Ok(())
+    }
+
+    pub(crate) fn source_ruled(&mut self, event: &SourceRuled) {
+        self.sources.ruled(event);
+    }
+
+    fn add(&mut self, ticket: Ticket, number: u32, state: TicketState) -> TicketIndex {
+        let at = TicketIndex::new(self.tickets.len());
+        self.lookup.insert(&ticket, at);
+        self.tickets.push(ticket);
+        self.entries.push(number, state);
+        if !self.lobby_closed {
+            self.cohort.insert(at.into());
+        }
+        self.counts[state as usize] += 1;
+        self.give_number(at, number);
+        at
+    }
+
+    fn give_number(&mut self, at: TicketIndex, number: u32) {
+        if number == 0 {
+            return;
+        }
+        self.by_number.set(number, at);
+        self.last_number = self.last_number.max(number);
+        self.entries.numbers[at.position()] = number;
+        match self.entries.states[at.position()] {
+            TicketState::Lobby => self.set_state(at, TicketState::Waiting),
+            TicketState::Waiting => drop(self.present.insert(number)),
+            _ => {}
+        }
+    }
+
+    /// Changes a ticket's state, and updates everything that is derived from it.
+    fn set_state(&mut self, at: TicketIndex, state: TicketState) {
+        let Entry { deadline, number, state: old, .. } = self.entry(at);
+        self.entries.states[at.position()] = state;
+        self.counts[old as usize] -= 1;
+        self.counts[state as usize] += 1;
+        if !self.lobby_closed && state.is_final() {
+            self.cohort.remove(at.into());
+        }
+        if state.is_final() && !old.is_final() {
+            self.sources.ended(at);
+        }
+        self.waitlist.remove(at.into());
+        match old {
+            TicketState::Waiting => drop(self.present.remove(number)),
+            TicketState::Admitted => drop(self.entering.remove(&(deadline, at))),
+            TicketState::Inside => drop(self.leaving.remove(&(deadline, at))),
+            _ => {}
+        }
+        if state == TicketState::Waiting {
+            self.present.insert(number);
+        }
+    }
+
+    /// Does nothing unless the ticket is admitted or inside.
+    fn set_deadline(&mut self, at: TicketIndex, deadline: Timestamp) {
+        let order = match self.entries.states[at.position()] {
+            TicketState::Admitted => &mut self.entering,
+            TicketState::Inside => &mut self.leaving,
+            _ => return,
+        };
+        let before = std::mem::replace(&mut self.entries.deadlines[at.position()], deadline);
+        order.remove(&(before, at));
+        order.insert((deadline, at));
+    }
+
+    fn known(&self, ticket: &Ticket) -> Result<TicketIndex, ApplyError> {
+        self.find(ticket).ok_or(ApplyError::Ticket(*ticket))
+    }
+
+    pub(crate) fn set_state_of(&mut self, ticket: &Ticket, state: TicketState) -> Result<(), ApplyError> {
+        self.set_state(self.known(ticket)?, state);
+        Ok(())
+    }
+
+    pub(crate) fn set_deadline_of(&mut self, ticket: &Ticket, deadline: Timestamp) {
+        if let Some(at) = self.find(ticket) {
+            self.set_deadline(at, deadline);
+        }
+    }
+
+    pub(crate) fn moved(&mut self, event: &TicketMoved) -> Result<(), ApplyError> {
+        let from = self.known(&event.from)?;
+        let to = match self.find(&event.to) {
+            Some(to) => to,
+            None => self.add(event.to, 0, TicketState::Lobby),
+        };
+        self.sources.moved(from, to);
+        self.set_state(from, TicketState::Left);
+        let Entry { number, misses, deadline, .. } = self.entry(from);
+        if number == 0 {
+            self.moved.remove(&to);
+            self.moved.insert(from, to);
+        }
+        self.entries.misses[to.position()] = misses;
+        self.set_state(to, event.state);
+        self.set_deadline(to, deadline);
+        self.give_number(to, event.number.unwrap_or(0));
+        Ok(())
+    }
+
+    pub(crate) fn lobby_closed(&mut self) {
+        self.lobby_closed = true;
+        self.last_number = self.cohort.len();
+        self.by_number.close_lobby(self.last_number);
+    }
+
+    /// Assigns the drawn numbers to the cohort.
+    pub(crate) fn drawn(&mut self, drawn: &Numbering) {
+        let last = u32::try_from(drawn.order.len()).unwrap_or(u32::MAX);
+        self.by_number.draw(drawn);
+        let Entries { numbers, states, .. } = &mut self.entries;
+        let mut woken = 0;
+        for ((number, state), drawn) in numbers.iter_mut().zip(states.iter_mut()).zip(drawn.numbers.iter()) {
+            let is_drawn = *drawn > 0;
+            let wakes = is_drawn && *state == TicketState::Lobby;
+            *number = if is_drawn { *drawn } else { *number };
+            *state = if wakes { TicketState::Waiting } else { *state };
+            woken += u32::from(wakes);
+        }
+        let absent = drawn.numbers.iter().zip(&self.entries.states);
+        let absent = absent.filter(|(drawn, state)| **drawn > 0 && **state != TicketState::Waiting);
+        self.present.extend_to(last, absent.map(|(drawn, _)| *drawn));
+        self.counts[TicketState::Lobby as usize] -= woken;
+        self.counts[TicketState::Waiting as usize] += woken;
+        self.number_new_owners();
+    }
+
+    /// Passes each drawn number on to the ticket that took over its place before the draw.
+    fn number_new_owners(&mut self) {
+        let moved = std::mem::take(&mut self.moved);
+        for from in moved.keys().copied() {
+            let (number, mut owner) = (self.entries.numbers[from.position()], from);
+            while let Some(next) = moved.get(&owner) {
+                owner = *next;
+            }
+            self.give_number(owner, number);
+        }
+        self.moved = moved;
+    }
+
+    pub(crate) fn admitted(&mut self, event: &VisitorsAdmitted) -> Result<(), ApplyError> {
+        for admitted in &event.admitted {
+            let at = self.known(&admitted.ticket)?;
+            self.set_state(at, TicketState::Admitted);
+            self.set_deadline(at, event.enter_by);
+        }
+        Ok(())
+    }
+
+    pub(crate) fn entered(&mut self, ticket: Ticket, leave_by: Timestamp) -> Result<(), ApplyError> {
+        self.set_state_of(&ticket, TicketState::Inside)?;
+        self.set_deadline_of(&ticket, leave_by);
+        Ok(())
+    }
+
+    pub(crate) fn missed(&mut self, away: &[Ticket], spent: &[Ticket]) -> Result<(), ApplyError> {
+        for ticket in away {
+            let at = self.known(ticket)?;
+            self.set_state(at, TicketState::Away);
+            let misses = &mut self.entries.misses[at.position()];
+            *misses = misses.saturating_add(1);
+        }
+        spent.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Spent))
+    }
+
+    pub(crate) fn went_away(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
+        tickets.iter().try_for_each(|ticket| self.set_state_of(ticket, TicketState::Away))
+    }
+
+    pub(crate) fn returned(&mut self, tickets: &[Ticket]) -> Result<(), ApplyError> {
+        for ticket in tickets {
+            let at = self.known(ticket)?;
+            let numbered = self.entries.numbers[at.position()] > 0;
+            self.set_state(at, if numbered { TicketState::Waiting } else { TicketState::Lobby });
+        }
+        Ok(())
+    }
+
+    /// Postpones every deadline that is before `floor` to `floor`.
+    pub(crate) fn raise_deadlines(&mut self, floor: Timestamp) {
+        let due = |order: &Deadlines| -> Vec<TicketIndex> {
+            order.iter().take_while(|(deadline, _)| *deadline < floor).map(|(_, at)| *at).collect()
+        };
+        for at in due(&self.entering).into_iter().chain(due(&self.leaving)) {
+            self.set_deadline(at, floor);
+        }
+    }
+}
