@@ -1,5 +1,6 @@
 //! What may be asked of an opening.
 
+mod accepted;
 mod ids;
 
 use std::collections::BTreeMap;
@@ -15,8 +16,9 @@ use usher_events::plan::{Money, Plan, Showing, Titles};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
+pub(crate) use self::accepted::AcceptedCommands;
 pub use self::ids::schedule_id;
-use super::bookings::check_ins::Arrival;
+use super::bookings::Arrival;
 use super::choosing::Best;
 use super::joining::Joiner;
 use super::queue::Numbering;

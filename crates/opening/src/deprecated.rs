@@ -29,13 +29,12 @@ pub struct Outlook {
 impl crate::Opening {
     #[deprecated(note = "quiet intervals were removed")]
     pub fn outlook(&self, now: Timestamp) -> Outlook {
-        let is_sold_out =
-            !self.showings.is_empty() && self.showings.iter().all(|shown| self.left_in(shown, now) == 0);
+        let is_sold_out = self.inventory.is_sold_out(now, &self.policy);
         Outlook {
             present: self.queue.present_numbers().clone(),
             lobby: self.queue.count(TicketState::Lobby),
-            serving_number: self.serving_number,
-            opens_at: self.opens_at,
+            serving_number: self.admissions.serving_number(),
+            opens_at: self.lifecycle.opens_at(),
             is_sold_out,
             waits_for_seats: is_sold_out && self.policy.only_while_seats_last,
             held_batch_end: None,

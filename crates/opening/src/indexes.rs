@@ -38,3 +38,13 @@ index! {
     /// A queue ticket's index in joining order. It never changes, and is not the ticket's number.
     TicketIndex
 }
+
+index! {
+    /// A showing's index in the inventory. Showings are never removed, so it stays valid.
+    ShowingIndex
+}
+
+index! {
+    /// A seat's index in its hall. It changes when the showing moves to another hall.
+    SeatIndex
+}

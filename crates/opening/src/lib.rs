@@ -1,7 +1,11 @@
-//! The opening: one ticket onsale, the consistency boundary.
+//! The opening aggregate: one ticket onsale, and the consistency boundary for its queue and seats.
 //!
-//! Pure: time, ids and randomness come in through the request. [`Opening::decide`]
-//! says what a command leads to, [`Opening::fold`] applies what happened.
+//! The crate is pure: time, ids and randomness arrive with the request. Start with [`Opening::decide`], which turns
+//! a command into an event or a refusal, and [`Opening::fold`], which applies an event.
+//!
+//! An [`Opening`] consists of parts with private fields. A part enforces its own invariants, and may read other
+//! parts through their methods. Only `Opening` changes several parts at once. Child modules can see their parent's
+//! private fields, so never put an `impl Opening` in a part's module or below it.
 
 #![warn(missing_docs)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
@@ -29,57 +33,43 @@ mod showings;
 pub(crate) mod tests;
 mod timers;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
-use usher_events::event::{
-    Beacon, BookingConfirmed, Event, HoldExtended, HoldSwapped, OpeningOpened, OpeningResumed,
-    PaymentStarted, RefundDue, SeatsHeld,
-};
-use usher_events::ids::{
-    Actor, AdmissionId, BookingId, CheckInId, CommandId, Hash, HoldId, PaymentReference, PlanName, RefundId,
-    ShowingId, Ticket,
-};
-use usher_events::plan::Titles;
+use usher_events::event::{Event, OpeningOpened, OpeningResumed};
+use usher_events::ids::{CommandId, Hash};
 use usher_events::policy::Policy;
 use usher_events::states::{HoldState, OpeningState};
-use usher_events::time::Timestamp;
 
 #[allow(deprecated)]
 pub use crate::deprecated::Misfit;
 pub use apply_error::ApplyError;
-pub use bookings::check_ins::{Arrival, CheckIn};
+pub use bookings::{Arrival, CheckIn};
 pub use choosing::{Best, PlaceRule, Relax};
 pub use command::{Command, Drawn, Request, Schedule, schedule_id};
-pub use draw::quicknet;
-pub use draw::{HashJob, SeedNeeded, Undrawn};
-pub use inventory::alternative::Alternative;
-pub use inventory::{Hall, NamedSeats};
-pub use joining::presence;
-pub use joining::{Joiner, Pseudonyms};
-pub use queue::Numbering;
-pub use queue::Queue;
-pub use queue::{ReportedSource, SourceFigures};
+pub use draw::{HashJob, SeedNeeded, Undrawn, quicknet};
+pub use inventory::{Alternative, Hall, NamedSeats};
+pub use joining::{Joiner, Pseudonyms, presence};
+pub use queue::{Numbering, Queue, ReportedSource, SourceFigures};
 pub use refusal::{KeptSeat, Refusal, SeatConflict, SeatProblem};
 pub use resource::Resource;
 pub use showings::ShowingPatch;
 pub use timers::Due;
 
-use admission::seat_window::Visit;
-use holds::{Choice, Hold, Visitor};
-use indexes::TicketIndex;
-use inventory::ShowingSeats;
-use inventory::availability::Stock;
-use joining::subjects::Subjects;
-use sales::settlements::Refund;
-use sales::{Booking, Paid, Settlement};
-use showings::returns::Returns;
+use admission::{Admissions, Visits};
+use bookings::{Bookings, Cancellation};
+use command::AcceptedCommands;
+use draw::Draw;
+use holds::{Customers, Holds, Selection};
+use inventory::Inventory;
+use joining::Subjects;
+use sales::{PaymentReport, Settlements};
+use schedule::Lifecycle;
+use showings::Returns;
 
-/// Goes up when the same events come to something else, or an opening is written
-/// otherwise: what another version kept of one is not used.
-pub const VERSION: u32 = 7;
+/// Snapshot version. Increment it when `fold` or the serialised layout changes. Snapshots of other versions are
+/// ignored.
+pub const VERSION: u32 = 8;
 
 /// The most members that one event lists.
 pub const MAX_MEMBERS: usize = 4_096;
@@ -121,94 +111,37 @@ pub enum Decision {
     Already,
 }
 
-/// The plan of draws: how the lobby becomes an order.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-struct DrawFacts {
-    seed_commitment: Hash,
-    key_id: String,
-    beacon: Option<Beacon>,
-    cohort_root: Option<Hash>,
-    seed: Option<Hash>,
-}
-
-/// One ticket opening. The default is one that does not exist yet.
+/// One ticket onsale. The default value is an opening that has not been scheduled.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Opening {
-    scheduled_by: Option<CommandId>,
-    state: OpeningState,
-    title: String,
-    titles: Titles,
-    poster: Option<String>,
-    opens_at: Timestamp,
-    drains_at: Option<Timestamp>,
-    closes_at: Timestamp,
-    /// When it closed, once it has.
-    closed_at: Timestamp,
+    lifecycle: Lifecycle,
     policy: Policy,
-    message: Option<String>,
-    draw: DrawFacts,
-    halls: BTreeMap<PlanName, Arc<Hall>>,
-    showings: Vec<ShowingSeats>,
-    /// The place of each in the list.
-    showing_at: HashMap<ShowingId, usize>,
-    #[serde(skip)]
-    stock: Stock,
-    /// Seats that are not sold yet, of each showing, by when they are.
-    #[serde(with = "as_pairs")]
-    opening_seats: BTreeMap<(Timestamp, u32), Vec<u32>>,
-    returns: Returns,
+    draw: Draw,
     queue: Queue,
     subjects: Subjects,
-    /// Of who has more than one ticket: which was the first, for each later
-    /// one, by their places in the queue's list.
-    first_tickets: HashMap<TicketIndex, TicketIndex>,
-    serving_number: u32,
-    /// When the rate allows the next admission.
-    next_admission_at: Timestamp,
-    last_admission_at: Option<Timestamp>,
-    admissions: HashMap<AdmissionId, u32>,
-    /// The visits under way.
-    visits: HashMap<Ticket, Visit>,
-    holds: HashMap<HoldId, Hold>,
-    /// Live holds by their end.
-    ending_holds: BTreeSet<(Timestamp, HoldId)>,
-    /// Who holds or has booked seats, or did.
-    visitors: HashMap<Ticket, Visitor>,
-    /// How many visitors hold seats now.
-    holding: u32,
-    bookings: HashMap<BookingId, Booking>,
-    /// The same by what they are called at the door, or were before their code was replaced.
-    references: HashMap<String, BookingId>,
-    check_ins: HashMap<CheckInId, BookingId>,
-    refunds: HashMap<RefundId, Refund>,
-    /// Those that are to be cancelled, since their showing was called off.
-    called_off: BTreeSet<BookingId>,
-    #[serde(with = "as_pairs")]
-    settlements: BTreeMap<(HoldId, PaymentReference), Settlement>,
-    /// Accepted commands that no other state tells.
-    commands: HashMap<CommandId, Remembered>,
-}
-
-/// What is kept of an accepted command.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
-struct Remembered {
-    digest: Hash,
-    /// The visitor that it was about, by their place in the queue's list.
-    visitor: Option<TicketIndex>,
+    admissions: Admissions,
+    visits: Visits,
+    inventory: Inventory,
+    returns: Returns,
+    holds: Holds,
+    customers: Customers,
+    bookings: Bookings,
+    settlements: Settlements,
+    commands: AcceptedCommands,
 }
 
 impl Opening {
     /// Whether it was ever scheduled.
     pub fn exists(&self) -> bool {
-        self.scheduled_by.is_some()
+        self.lifecycle.scheduled_by().is_some()
     }
 
-    /// Where it stands.
+    /// The current state.
     pub fn state(&self) -> OpeningState {
-        self.state
+        self.lifecycle.state()
     }
 
-    /// The line.
+    /// The queue.
     pub fn queue(&self) -> &Queue {
         &self.queue
     }
@@ -218,9 +151,9 @@ impl Opening {
         &self.policy
     }
 
-    /// Says what `request` leads to: an event, nothing new, or a refusal.
+    /// Decides `request`, which yields an event, no change or a refusal.
     pub fn decide(&self, request: &Request) -> Result<Decision, Refusal> {
-        // What was refused before is counted all the same.
+        // Refusals are still counted once the opening is archived.
         let counts = matches!(request.command, Command::CountRefusals { .. });
         if self.is_archived(request.now) && !counts {
             return Err(Refusal::Archived { over_at: self.over_at() });
@@ -232,32 +165,45 @@ impl Opening {
             return Err(Refusal::UnknownOpening);
         }
         if let Command::Confirm { hold, .. } | Command::StartPayment { hold, .. } = &request.command {
-            self.may_know(&request.actor, *hold)?;
+            self.holds.visible_to(&request.actor, *hold)?;
         }
-        if let Some(done) = self.commands.get(&request.id)
-            && (done.digest == request.digest || request.command.has_chosen_id())
-        {
-            return self.repeated(request, done);
+        if let Some(outcome) = self.commands.duplicate(request, &self.queue) {
+            return match &request.command {
+                // A settled payment is a retry even if other fields of the report differ.
+                Command::Confirm { hold, payment_reference, .. }
+                    if outcome.is_err() && self.settlements.is_settled(*hold, payment_reference) =>
+                {
+                    Ok(Decision::Repeated)
+                }
+                _ => outcome,
+            };
         }
         let now = request.now;
         match &request.command {
             Command::Schedule(_) => Err(Refusal::IdReused),
             Command::Reschedule { title, titles, poster, opens_at, drains_at, closes_at } => {
-                let shown = (title.as_ref(), titles.as_ref(), poster.as_ref());
-                self.reschedule(now, shown, *opens_at, *drains_at, *closes_at)
+                let texts = (title.as_ref(), titles.as_ref(), poster.as_ref());
+                self.lifecycle.reschedule(now, texts, *opens_at, *drains_at, *closes_at, &self.draw)
             }
-            Command::AddPlan { name, plan } => self.add_plan(now, name, plan),
+            Command::AddPlan { name, plan } => {
+                self.lifecycle.check_not_closed()?;
+                self.inventory.add_plan(now, name, plan)
+            }
             Command::AddShowing { showing } => self.add_showing(now, showing),
             Command::ChangeShowing { showing, patch } => self.change_showing(now, showing, patch),
-            Command::BlockSeats { showing, seats, reason } => self.block_seats(now, showing, seats, reason),
-            Command::UnblockSeats { showing, seats } => self.unblock_seats(now, showing, seats),
+            Command::BlockSeats { showing, seats, reason } => {
+                self.inventory.block(now, showing, seats, reason)
+            }
+            Command::UnblockSeats { showing, seats } => self.inventory.unblock(now, showing, seats),
             Command::ChangePolicy { patch } => self.change_policy(now, patch),
-            Command::SetMessage { message } => self.set_message(now, message.as_ref()),
-            Command::Pause => self.pause(now),
-            Command::Resume => self.resume(now),
-            Command::Drain => self.drain(now),
-            Command::Close => self.close(now),
-            Command::BringBeacon { beacon, drawn } => self.bring_beacon(now, beacon, drawn.as_ref()),
+            Command::SetMessage { message } => self.lifecycle.set_message(now, message.as_ref()),
+            Command::Pause => self.lifecycle.pause(now),
+            Command::Resume => self.lifecycle.resume(now),
+            Command::Drain => self.lifecycle.drain(now),
+            Command::Close => self.lifecycle.close(now),
+            Command::BringBeacon { beacon, drawn } => {
+                self.draw.hold_with_beacon(now, beacon, drawn.as_ref(), self.state())
+            }
             Command::Join { ticket } => self.join(now, *ticket, &Joiner::default()),
             Command::JoinAs { ticket, subject } => self.join(now, *ticket, &Joiner::person(*subject)),
             Command::JoinWith { ticket, joiner } => self.join(now, *ticket, joiner),
@@ -274,22 +220,22 @@ impl Opening {
             Command::AskTicket { ticket } => self.ask_ticket(ticket),
             Command::AskReceipt { ticket } => self.queue.require(ticket).map(|_| Decision::Already),
             Command::AskBooking { booking } => {
-                self.known_booking(&request.actor, *booking).map(|_| Decision::Already)
+                self.check_booking_access(&request.actor, *booking).map(|()| Decision::Already)
             }
-            Command::AskCalled { reference } => self.booking_called(reference).map(|_| Decision::Already),
+            Command::AskCalled { reference } => self.bookings.find(reference).map(|_| Decision::Already),
             Command::AdmitByHand { admission, count } => self.admit_by_hand(now, *admission, *count),
             Command::Hold { hold, ticket, showing, seats, wheelchair, ticket_types } => self.hold(
                 now,
                 *hold,
                 *ticket,
                 showing,
-                &Choice { seats, wheelchair: *wheelchair, ticket_types },
+                &Selection { seats, wheelchair: *wheelchair, ticket_types },
             ),
             Command::HoldBest { hold, ticket, showing, best, ticket_types } => {
                 self.hold_best(now, *hold, *ticket, showing, best, ticket_types)
             }
             Command::Swap { hold, ticket, seats, wheelchair, ticket_types } => {
-                self.swap(now, *hold, *ticket, &Choice { seats, wheelchair: *wheelchair, ticket_types })
+                self.swap(now, *hold, *ticket, &Selection { seats, wheelchair: *wheelchair, ticket_types })
             }
             Command::Extend { hold, ticket, extension } => {
                 self.extend(now, &request.actor, *hold, *ticket, *extension)
@@ -300,81 +246,63 @@ impl Opening {
             Command::EndPayment { hold, payment } => self.end_payment(now, *hold, *payment),
             Command::Release { hold, ticket } => self.release(now, &request.actor, *hold, *ticket),
             Command::Confirm { booking, hold, payment_reference, seats, paid } => {
-                let payment = Paid { reference: payment_reference, seats: seats.as_deref(), amounts: paid };
+                let payment =
+                    PaymentReport { reference: payment_reference, seats: seats.as_deref(), amounts: paid };
                 self.confirm(now, &request.actor, *booking, *hold, &payment)
             }
-            Command::Cancel { booking, seat } => {
-                self.cancel(now, &request.actor, *booking, seat.as_ref(), None)
-            }
+            Command::Cancel { booking, seat } => self.cancel(
+                now,
+                &request.actor,
+                &Cancellation { booking: *booking, seat: seat.as_ref(), block: None },
+            ),
             Command::CancelAndBlock { booking, seat, reason } => {
-                self.cancel(now, &request.actor, *booking, seat.as_ref(), Some(reason))
+                let cancellation =
+                    Cancellation { booking: *booking, seat: seat.as_ref(), block: Some(reason) };
+                self.cancel(now, &request.actor, &cancellation)
             }
             Command::Move { booking, seats, block } => {
-                self.move_booking(now, *booking, seats, block.as_ref())
+                self.bookings.move_to(now, *booking, seats, block.as_ref(), &self.inventory)
             }
-            Command::CheckIn { check_in, arrival } => self.check_in(now, *check_in, arrival),
-            Command::UndoCheckIn { check_in } => self.undo_check_in(now, *check_in),
-            Command::ReplaceCode { booking } => self.replace_code(now, *booking),
-            Command::PayBack { refund } => self.pay_back(now, *refund),
+            Command::CheckIn { check_in, arrival } => {
+                self.bookings.check_in(now, *check_in, arrival, &self.inventory)
+            }
+            Command::UndoCheckIn { check_in } => self.bookings.undo_check_in(now, *check_in, &self.inventory),
+            Command::ReplaceCode { booking } => {
+                self.bookings.replace_code(now, *booking, &self.inventory, &self.draw)
+            }
+            Command::PayBack { refund } => self.settlements.pay_back(now, *refund),
             timer => self.decide_timer(now, timer),
         }
     }
 
-    /// A command that was accepted before comes again, or its id does.
-    fn repeated(&self, request: &Request, done: &Remembered) -> Result<Decision, Refusal> {
-        if done.digest == request.digest {
-            return Ok(Decision::Repeated);
-        }
-        if let Command::Confirm { hold, payment_reference, .. } = &request.command
-            && self.settlements.contains_key(&(*hold, payment_reference.clone()))
-        {
-            return Ok(Decision::Repeated);
-        }
-        let own = match &request.actor {
-            Actor::Visitor(ticket) => done.visitor.is_some() && self.queue.find(ticket) == done.visitor,
-            _ => true,
-        };
-        Err(if own { Refusal::IdReused } else { Refusal::IdInUse })
-    }
-
-    /// Applies what happened. What does not fit is applied in part at most: the
-    /// opening is of no use then.
+    /// Applies an event. After an error the opening may be partly updated, and must be discarded.
     pub fn fold(&mut self, fact: &Fact) -> Result<(), ApplyError> {
-        if Command::is_remembered(&fact.event) {
-            let visitor = visitor_of(&fact.event).and_then(|ticket| self.queue.find(ticket));
-            self.commands.entry(fact.command_id).or_insert(Remembered { digest: fact.digest, visitor });
-        }
+        self.commands.record(fact, &self.queue);
         match &*fact.event {
             Event::OpeningScheduled(event) => self.scheduled(fact.command_id, event)?,
-            Event::OpeningRescheduled(event) => self.rescheduled(event),
-            Event::PlanAdded(event) => self.plan_added(&event.name, &event.plan),
-            Event::ShowingAdded(event) => self.showing_added(&event.showing)?,
+            Event::OpeningRescheduled(event) => self.lifecycle.rescheduled(event),
+            Event::PlanAdded(event) => self.inventory.plan_added(&event.name, &event.plan),
+            Event::ShowingAdded(event) => self.inventory.showing_added(&event.showing, &self.policy)?,
             Event::ShowingChanged(event) => self.showing_changed(event)?,
             Event::HallChanged(event) => self.hall_changed(event)?,
-            Event::HouseSeatsReleased(event) => {
-                self.house_seats_released(&event.showing)?;
-                self.seats_blocked(&event.showing.showing, &event.unblocked, false)?;
-            }
+            Event::HouseSeatsReleased(event) => self.inventory.house_seats_released(event, &self.policy)?,
             Event::PolicyChanged(event) => self.policy_changed(event),
-            Event::MessageChanged(event) => self.message.clone_from(&event.message),
+            Event::MessageChanged(event) => self.lifecycle.message_changed(event),
             Event::OpeningOpened(OpeningOpened { at }) | Event::OpeningResumed(OpeningResumed { at }) => {
-                self.admissions_begin(OpeningState::Open, *at);
+                self.admissions_started(OpeningState::Open, *at);
             }
-            Event::OpeningPaused(_) => self.state = OpeningState::Paused,
-            Event::OpeningDrained(event) => self.admissions_begin(OpeningState::Draining, event.at),
-            Event::OpeningClosed(event) => {
-                self.state = OpeningState::Closed;
-                self.closed_at = event.at;
-            }
+            Event::OpeningPaused(event) => self.lifecycle.state_changed(OpeningState::Paused, event.at),
+            Event::OpeningDrained(event) => self.admissions_started(OpeningState::Draining, event.at),
+            Event::OpeningClosed(event) => self.lifecycle.state_changed(OpeningState::Closed, event.at),
             Event::VisitorJoined(event) => {
                 self.queue.joined(event);
                 if let Some(subject) = &event.subject {
-                    self.belongs_to(&event.ticket, subject);
+                    self.subjects.link(&event.ticket, subject, &self.queue);
                 }
             }
             Event::TicketMoved(event) => {
                 self.queue.moved(event)?;
-                self.belongs_to(&event.to, &event.subject);
+                self.subjects.link(&event.to, &event.subject, &self.queue);
             }
             Event::VisitorLeft(event) => self.visit_ended(event.ticket, event.state, &event.released)?,
             Event::LobbyClosed(event) => self.lobby_closed(event),
@@ -392,8 +320,10 @@ impl Opening {
             Event::VisitorWaitlisted(event) => self.queue.waitlisted(&event.ticket)?,
             Event::TicketsRemoved(event) => self.tickets_removed(event)?,
             Event::SourceRuled(event) => self.queue.source_ruled(event),
-            Event::SeatsBlocked(event) => self.blocked(event)?,
-            Event::SeatsUnblocked(event) => self.seats_blocked(&event.showing, &event.seats, false)?,
+            Event::SeatsBlocked(event) => self.seats_blocked(event)?,
+            Event::SeatsUnblocked(event) => {
+                self.inventory.set_blocked(&event.showing, &event.seats, false, &self.policy)?
+            }
             Event::SeatsHeld(event) => self.seats_held(event)?,
             Event::HoldSwapped(event) => self.hold_swapped(event)?,
             Event::HoldExtended(event) => self.hold_extended(event)?,
@@ -408,37 +338,22 @@ impl Opening {
             Event::BookingConfirmed(event) => self.booking_confirmed(event, fact.by_visitor)?,
             Event::BookingCancelled(event) => self.booking_cancelled(event)?,
             Event::RefundDue(event) => self.refund_due(event),
-            Event::RefundPaid(event) => self.refund_paid(event)?,
+            Event::RefundPaid(event) => self.settlements.refund_paid(event)?,
             Event::BookingMoved(event) => self.booking_moved(event)?,
-            Event::CheckedIn(event) => self.checked_in(event)?,
-            Event::CheckInUndone(event) => self.check_in_undone(event)?,
-            Event::CodeReplaced(event) => self.code_replaced(event)?,
+            Event::CheckedIn(event) => self.bookings.checked_in(event)?,
+            Event::CheckInUndone(event) => self.bookings.check_in_undone(event)?,
+            Event::CodeReplaced(event) => self.bookings.code_replaced(event)?,
             Event::RefusalsCounted(_)
             | Event::WriterClaimed(_)
             | Event::KeysChanged(_)
             | Event::WriterAlive(_) => {}
         }
-        self.review_returns(fact.event.at());
+        self.returns.review(fact.event.at(), &self.inventory, &self.policy, self.lifecycle.is_closed());
         Ok(())
     }
 }
 
-/// The visitor whose resource `event` is about: they are told that its id is taken, and others that it is in use.
-fn visitor_of(event: &Event) -> Option<&Ticket> {
-    let (Event::SeatsHeld(SeatsHeld { ticket, .. })
-    | Event::HoldSwapped(HoldSwapped { ticket, .. })
-    | Event::HoldExtended(HoldExtended { ticket, .. })
-    | Event::PaymentStarted(PaymentStarted { ticket, .. })
-    | Event::BookingConfirmed(BookingConfirmed { ticket, .. })
-    | Event::RefundDue(RefundDue { ticket, .. })) = event
-    else {
-        return None;
-    };
-    Some(ticket)
-}
-
-/// The first of `items` that one event may list: with what they count for,
-/// at most [`MAX_MEMBERS`].
+/// The longest prefix of `items` that one event can list: their `members` add up to at most [`MAX_MEMBERS`].
 fn as_many_as_fit<T>(items: impl Iterator<Item = T>, members: impl Fn(&T) -> usize) -> Vec<T> {
     let mut room = MAX_MEMBERS;
     let fits = |item: &T| {

@@ -12,9 +12,9 @@ use usher_events::prices::Prices;
 use usher_events::states::{BookingState, HoldState, OpeningState};
 use usher_events::time::{Timestamp, rfc3339};
 
-use super::CheckIn;
 use super::inventory::NamedSeats;
 use super::queue::{ReportedSource, SourceFigures};
+use super::{CheckIn, Command, Opening, presence};
 
 /// What a showing says of itself.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -215,4 +215,73 @@ pub enum Resource {
     },
     /// There is nothing to show; never after an accepted command.
     Nothing {},
+}
+
+impl Opening {
+    /// The current state of the resource that `command` concerns.
+    pub fn resource(&self, command: &Command) -> Resource {
+        self.find_resource(command).unwrap_or(Resource::Nothing {})
+    }
+
+    fn find_resource(&self, command: &Command) -> Option<Resource> {
+        let booking_resource = |id| self.bookings.resource(id, &self.inventory, &self.holds);
+        match command {
+            Command::AddPlan { name, .. } => self.inventory.plan_resource(name),
+            Command::AddShowing { showing: Showing { showing, .. } }
+            | Command::ChangeShowing { showing, .. }
+            | Command::BlockSeats { showing, .. }
+            | Command::UnblockSeats { showing, .. } => self.inventory.showing_resource(showing),
+            Command::Join { ticket }
+            | Command::JoinAs { ticket, .. }
+            | Command::JoinWith { ticket, .. }
+            | Command::JoinWaitlist { ticket }
+            | Command::Remove { ticket, .. }
+            | Command::Leave { ticket } => {
+                let (state, number) = self.queue.ticket(ticket)?;
+                Some(Resource::Ticket { ticket: *ticket, state, number })
+            }
+            Command::RemoveSource { source, .. } | Command::RuleSource { source, .. } => {
+                self.queue.sources().get(source).copied().map(Resource::Source)
+            }
+            Command::AskSources => Some(self.source_report()),
+            Command::Enter { ticket } | Command::LeaveWindow { ticket } => {
+                let entry = self.queue.get(ticket)?;
+                let leave_by = (entry.state == TicketState::Inside).then_some(entry.deadline);
+                let max_seats = self.policy.max_seats;
+                Some(Resource::Entry { ticket: *ticket, state: entry.state, leave_by, max_seats })
+            }
+            Command::AskSubjects => Some(Resource::Subjects { count: self.subjects.count() }),
+            Command::AskWhenOver => Some(Resource::Over { over_at: self.over_at() }),
+            Command::AskTicket { ticket } => {
+                let next_in_s = presence::slowest_s(self.policy.away_after_s);
+                Some(Resource::There { state: self.queue.get(ticket)?.state, next_in_s })
+            }
+            Command::AskReceipt { ticket } => {
+                let (state, number) = self.queue.ticket(ticket)?;
+                Some(Resource::Receipt { ticket: *ticket, state, number, seq: 0, chain: Hash::default() })
+            }
+            Command::AdmitByHand { admission, .. } => Some(self.admissions.resource(*admission)),
+            Command::Hold { hold, .. }
+            | Command::HoldBest { hold, .. }
+            | Command::Swap { hold, .. }
+            | Command::StartPayment { hold, .. }
+            | Command::EndPayment { hold, .. }
+            | Command::Release { hold, .. } => self.hold_resource(*hold, None),
+            Command::Extend { hold, extension, .. } => self.hold_resource(*hold, Some(*extension)),
+            Command::Confirm { hold, payment_reference, .. } => {
+                self.settlements.resource(*hold, payment_reference, booking_resource)
+            }
+            Command::Cancel { booking, .. }
+            | Command::CancelAndBlock { booking, .. }
+            | Command::Move { booking, .. }
+            | Command::ReplaceCode { booking }
+            | Command::AskBooking { booking } => booking_resource(*booking),
+            Command::AskCalled { reference } => booking_resource(self.bookings.find(reference).ok()?),
+            Command::CheckIn { check_in, .. } | Command::UndoCheckIn { check_in } => {
+                self.bookings.guests_resource(*check_in, &self.inventory)
+            }
+            Command::PayBack { refund } => self.settlements.paid_refund_resource(*refund),
+            _ => Some(self.lifecycle.resource(&self.policy)),
+        }
+    }
 }

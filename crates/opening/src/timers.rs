@@ -3,12 +3,10 @@
 use usher_events::event::{
     OpeningClosed, OpeningDrained, OpeningOpened, RefusalsCounted, TAKEOVER_GRACE_S, TicketState,
 };
-use usher_events::plan::Showing;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-use super::presence;
-use super::{Command, Decision, HashJob, Opening, Refusal, Resource};
+use super::{Command, Decision, HashJob, Opening, Refusal};
 
 /// A timer, by what it does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -51,16 +49,16 @@ impl Opening {
         Some(match timer {
             Timer::WithholdSeats => Due::Random(|random| Command::WithholdSeats { random }),
             Timer::StartPhase => Due::Decide(Command::StartPhase),
-            Timer::CloseLobby => Due::Hash(self.lobby_job()),
+            Timer::CloseLobby => Due::Hash(HashJob::close_lobby(self.queue.cohort())),
             Timer::HoldDraw => Due::Hash(self.draw_job(None)?),
             Timer::Open => Due::Decide(Command::Open),
             Timer::Drain => Due::Decide(Command::DrainOnTime),
             Timer::OpenSeats => Due::Decide(Command::OpenSeats),
-            Timer::ExpireHolds => Due::Decide(match self.overtaken_payment(now) {
-                Some(hold) => Command::ExtendForPayment { hold },
+            Timer::ExpireHolds => Due::Decide(match self.next_payment_extension(now) {
+                Some((hold, _)) => Command::ExtendForPayment { hold },
                 None => Command::ExpireHolds,
             }),
-            Timer::CallOff => Due::Decide(Command::CallOff { booking: self.next_called_off()? }),
+            Timer::CallOff => Due::Decide(Command::CallOff { booking: self.bookings.next_to_cancel()? }),
             Timer::ExpireAdmissions => Due::Decide(Command::ExpireAdmissions),
             Timer::EndVisits => Due::Decide(Command::EndVisits),
             Timer::Close => Due::Decide(Command::CloseOnTime),
@@ -94,15 +92,15 @@ impl Opening {
     /// visits that they belong to, and nobody is admitted into the end.
     fn timers(&self, now: Timestamp) -> impl Iterator<Item = (Timer, Option<Timestamp>)> {
         [
-            (Timer::WithholdSeats, self.has_seats_to_withhold().then(Timestamp::default)),
+            (Timer::WithholdSeats, self.returns.has_pending().then(Timestamp::default)),
             (Timer::StartPhase, self.next_phase_at()),
-            (Timer::CloseLobby, self.lobby_due()),
-            (Timer::HoldDraw, self.draw_due()),
+            (Timer::CloseLobby, self.lifecycle.lobby_closes_at().filter(|_| self.exists())),
+            (Timer::HoldDraw, self.draw.due(&self.lifecycle)),
             (Timer::Open, self.open_due()),
-            (Timer::Drain, self.drain_due()),
-            (Timer::OpenSeats, self.seats_due()),
-            (Timer::ExpireHolds, self.ending_holds.first().map(|(time, _)| *time)),
-            (Timer::CallOff, self.next_called_off().map(|_| Timestamp::default())),
+            (Timer::Drain, self.lifecycle.drain_due()),
+            (Timer::OpenSeats, self.next_sale_start().map(|(time, _)| time)),
+            (Timer::ExpireHolds, self.holds.next_expiry()),
+            (Timer::CallOff, self.bookings.next_to_cancel().map(|_| Timestamp::default())),
             (Timer::ExpireAdmissions, self.queue.next_admission_expiry()),
             (Timer::EndVisits, self.queue.next_visit_end()),
             (Timer::Close, self.close_due()),
@@ -111,43 +109,27 @@ impl Opening {
         .into_iter()
     }
 
-    fn lobby_due(&self) -> Option<Timestamp> {
-        (self.exists() && self.state == OpeningState::Scheduled).then_some(self.opens_at)
-    }
-
-    pub(super) fn draw_due(&self) -> Option<Timestamp> {
-        let drawing = self.state == OpeningState::Drawing && self.draw.seed.is_none();
-        (drawing && self.draw.beacon.is_none()).then_some(self.opens_at)
-    }
-
     fn open_due(&self) -> Option<Timestamp> {
-        let drawn = self.state == OpeningState::Drawing && self.draw.seed.is_some();
-        drawn.then_some(self.opens_at)
+        (self.state() == OpeningState::Drawing && self.draw.is_held()).then_some(self.lifecycle.opens_at())
     }
 
-    fn drain_due(&self) -> Option<Timestamp> {
-        self.drains_at.filter(|_| matches!(self.state, OpeningState::Open | OpeningState::Paused))
-    }
-
-    /// When it closes by itself: on time, or at once when drained and empty.
     fn close_due(&self) -> Option<Timestamp> {
-        let open = !matches!(self.state, OpeningState::Closed | OpeningState::Scheduled);
-        let empty = self.state == OpeningState::Draining
-            && self.ending_holds.is_empty()
-            && [TicketState::Waiting, TicketState::Away, TicketState::Admitted, TicketState::Inside]
-                .iter()
-                .all(|state| self.queue.count(*state) == 0);
-        open.then_some(if empty { Timestamp::default() } else { self.closes_at })
+        let live = [TicketState::Waiting, TicketState::Away, TicketState::Admitted, TicketState::Inside];
+        let is_empty =
+            || self.holds.next_expiry().is_none() && live.iter().all(|state| self.queue.count(*state) == 0);
+        self.lifecycle.close_due(is_empty)
     }
 
     pub(super) fn decide_timer(&self, now: Timestamp, timer: &Command) -> Result<Decision, Refusal> {
         match timer {
             Command::CloseLobby { cohort_root, count } => self.close_lobby(now, *cohort_root, *count),
-            Command::HoldDraw(drawn) => self.hold_draw(now, drawn),
+            Command::HoldDraw(drawn) => self.draw.hold(now, drawn, &self.lifecycle),
             Command::Open if self.open_due().is_some() => {
                 Ok(Decision::Accepted(OpeningOpened { at: now }.into()))
             }
-            Command::WithholdSeats { random } => self.withhold_seats(now, *random),
+            Command::WithholdSeats { random } => {
+                self.returns.withhold(now, *random, &self.inventory, &self.queue, &self.policy)
+            }
             Command::StartPhase => self.start_phase(now),
             Command::AdmitNext => self.admit_next(now),
             Command::ExpireAdmissions => self.expire_admissions(now),
@@ -158,7 +140,7 @@ impl Opening {
             Command::ExtendForPayment { hold } => self.extend_for_payment(now, *hold),
             Command::GoAway { indexes } => self.go_away(now, indexes),
             Command::Return { indexes } => self.come_back(now, indexes),
-            Command::DrainOnTime if self.drain_due().is_some_and(|at| at <= now) => {
+            Command::DrainOnTime if self.lifecycle.drain_due().is_some_and(|at| at <= now) => {
                 Ok(Decision::Accepted(OpeningDrained { at: now }.into()))
             }
             Command::CloseOnTime if self.close_due().is_some_and(|at| at <= now) => {
@@ -181,99 +163,7 @@ impl Opening {
     pub fn new_writer(&mut self, takeover_at: Timestamp) {
         let floor = takeover_at.plus_s(TAKEOVER_GRACE_S);
         self.queue.raise_deadlines(floor);
-        self.raise_holds(floor);
-        self.raise_visits(floor);
-    }
-
-    /// The resource that `command` is about, as it is now.
-    pub fn resource(&self, command: &Command) -> Resource {
-        match command {
-            Command::AddPlan { name, .. } => match self.halls.get(name) {
-                Some(hall) => Resource::Plan { plan: name.clone(), seats: hall.seats.len() },
-                None => Resource::Nothing {},
-            },
-            Command::AddShowing { showing: Showing { showing, .. } }
-            | Command::ChangeShowing { showing, .. }
-            | Command::BlockSeats { showing, .. }
-            | Command::UnblockSeats { showing, .. } => {
-                let found = self.find_showing(showing).and_then(|at| self.showings.get(at));
-                found.map_or(Resource::Nothing {}, |found| Resource::Showing {
-                    shown: Box::new((&found.showing).into()),
-                    plan: found.showing.plan.clone(),
-                    seats: found.states.len(),
-                })
-            }
-            Command::Join { ticket }
-            | Command::JoinAs { ticket, .. }
-            | Command::JoinWith { ticket, .. }
-            | Command::JoinWaitlist { ticket }
-            | Command::Remove { ticket, .. }
-            | Command::Leave { ticket } => self.ticket_resource(ticket),
-            Command::RemoveSource { source, .. } | Command::RuleSource { source, .. } => self
-                .queue
-                .sources()
-                .get(source)
-                .map_or(Resource::Nothing {}, |figures| Resource::Source(*figures)),
-            Command::AskSources => self.source_report(),
-            Command::Enter { ticket } | Command::LeaveWindow { ticket } => match self.queue.get(ticket) {
-                Some(entry) => {
-                    let leave_by = (entry.state == TicketState::Inside).then_some(entry.deadline);
-                    let max_seats = self.policy.max_seats;
-                    Resource::Entry { ticket: *ticket, state: entry.state, leave_by, max_seats }
-                }
-                None => Resource::Nothing {},
-            },
-            Command::AskSubjects => Resource::Subjects { count: self.subjects.count() },
-            Command::AskWhenOver => Resource::Over { over_at: self.over_at() },
-            Command::AskTicket { ticket } => match self.queue.get(ticket) {
-                Some(entry) => {
-                    let next_in_s = presence::slowest_s(self.policy.away_after_s);
-                    Resource::There { state: entry.state, next_in_s }
-                }
-                None => Resource::Nothing {},
-            },
-            Command::AskReceipt { ticket } => match self.queue.ticket(ticket) {
-                Some((state, number)) => {
-                    let (seq, chain) = Default::default();
-                    Resource::Receipt { ticket: *ticket, state, number, seq, chain }
-                }
-                None => Resource::Nothing {},
-            },
-            Command::AdmitByHand { admission, .. } => Resource::Admission {
-                admission: *admission,
-                count: self.admissions.get(admission).copied().unwrap_or(0),
-                serving_number: self.serving_number,
-            },
-            Command::Hold { hold, .. }
-            | Command::HoldBest { hold, .. }
-            | Command::Swap { hold, .. }
-            | Command::StartPayment { hold, .. }
-            | Command::EndPayment { hold, .. }
-            | Command::Release { hold, .. } => self.hold_resource(*hold, None),
-            Command::Extend { hold, extension, .. } => self.hold_resource(*hold, Some(*extension)),
-            Command::Confirm { hold, payment_reference, .. } => {
-                self.settlement_resource(*hold, payment_reference)
-            }
-            Command::Cancel { booking, .. }
-            | Command::CancelAndBlock { booking, .. }
-            | Command::Move { booking, .. }
-            | Command::ReplaceCode { booking }
-            | Command::AskBooking { booking } => self.booking_resource(*booking),
-            Command::AskCalled { reference } => {
-                self.booking_called(reference).map_or(Resource::Nothing {}, |id| self.booking_resource(id))
-            }
-            Command::CheckIn { check_in, .. } | Command::UndoCheckIn { check_in } => {
-                self.guests_resource(*check_in).unwrap_or(Resource::Nothing {})
-            }
-            Command::PayBack { refund } => self.refund_resource(*refund).unwrap_or(Resource::Nothing {}),
-            _ => self.opening_resource(),
-        }
-    }
-
-    fn ticket_resource(&self, ticket: &usher_events::ids::Ticket) -> Resource {
-        match self.queue.ticket(ticket) {
-            Some((state, number)) => Resource::Ticket { ticket: *ticket, state, number },
-            None => Resource::Nothing {},
-        }
+        self.holds.raise_deadlines(floor);
+        self.visits.raise_deadlines(floor);
     }
 }

@@ -1,33 +1,21 @@
-//! Visits of the seat window, and leaving for good.
+//! Entering and leaving the seat window, and leaving the queue.
 
-use serde::{Deserialize, Serialize};
 use usher_events::event::{EndedVisit, ReleasedHold, TicketState, VisitorEntered, VisitorLeft, VisitsEnded};
 use usher_events::ids::Ticket;
-use usher_events::states::{HoldState, OpeningState};
+use usher_events::states::HoldState;
 use usher_events::time::Timestamp;
 
 use crate::queue::Entry;
 use crate::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
 
-/// A visit under way: what bounds it, whatever becomes of its holds.
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
-pub(crate) struct Visit {
-    /// Its own end. A live hold may keep it going for longer.
-    pub(crate) ends_at: Timestamp,
-    /// How often seats were chosen: by new holds, and by swaps.
-    pub(crate) choices: u32,
-    /// How often a hold was made to last longer.
-    pub(crate) extensions: u32,
-}
-
 impl Opening {
-    /// Enters the seat window, or says whose turn it is.
+    /// Enters the seat window. A refusal reports the ticket's position and the serving number.
     pub(crate) fn enter(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
         let entry = self.queue.require(&ticket)?;
         match entry.state {
             TicketState::Inside => Ok(Decision::Already),
             state if state.is_final() => Err(Refusal::Gone { state }),
-            _ if self.state == OpeningState::Closed => Err(Refusal::WrongState { state: self.state }),
+            _ if self.lifecycle.is_closed() => Err(Refusal::WrongState { state: self.state() }),
             TicketState::Admitted => {
                 let leave_by = now.plus_s(self.policy.stay_for_s);
                 Ok(Decision::Accepted(VisitorEntered { at: now, ticket, leave_by }.into()))
@@ -37,17 +25,17 @@ impl Opening {
     }
 
     fn not_their_turn(&self, entry: Entry) -> Refusal {
-        let drawn = self.draw.seed.is_some();
+        let drawn = self.draw.is_held();
         let number = (entry.number > 0).then_some(entry.number);
         Refusal::NotYourTurn {
             state: entry.state,
             number,
             position: number.filter(|_| drawn).map(|number| self.queue.position(number)),
-            serving_number: self.serving_number,
+            serving_number: self.admissions.serving_number(),
         }
     }
 
-    /// Leaves the seat window; live holds go with the visit.
+    /// Leaves the seat window, and releases the visit's holds.
     pub(crate) fn leave_window(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
         let entry = self.queue.require(&ticket)?;
         match entry.state {
@@ -60,7 +48,7 @@ impl Opening {
         }
     }
 
-    /// Gives the place up, wherever the ticket stands.
+    /// Leaves the queue, from any state.
     pub(crate) fn leave(&self, now: Timestamp, ticket: Ticket) -> Result<Decision, Refusal> {
         let entry = self.queue.require(&ticket)?;
         if entry.state.is_final() {
@@ -70,7 +58,7 @@ impl Opening {
         Ok(Decision::Accepted(VisitorLeft { at: now, ticket, state, released }.into()))
     }
 
-    /// Visits whose time is over. Who booked is done, who did not is spent.
+    /// Ends the visits whose time is over. A ticket is then done if its person has booked, and otherwise spent.
     pub(crate) fn end_visits(&self, now: Timestamp) -> Result<Decision, Refusal> {
         let ended = self.queue.expired_visits(now).map(|ticket| self.ended_visit(ticket, TicketState::Spent));
         let visits = as_many_as_fit(ended, members);
@@ -82,23 +70,16 @@ impl Opening {
 
     pub(crate) fn ended_visit(&self, ticket: Ticket, without_booking: TicketState) -> EndedVisit {
         let booked = self.booked_seats(&ticket) > 0;
-        let released = self.live_holds(&ticket).map(|(id, hold)| self.released(id, hold)).collect();
+        let holds = self.holds.get_all(self.customers.visit_holds(self.person(&ticket)));
+        let released = holds.map(|(id, hold)| hold.released(id, &self.inventory)).collect();
         EndedVisit { ticket, state: if booked { TicketState::Done } else { without_booking }, released }
     }
 
     // --- fold -------------------------------------------------------------
 
     pub(crate) fn entered(&mut self, event: &VisitorEntered) -> Result<(), ApplyError> {
-        let visit = Visit { ends_at: event.leave_by, ..Visit::default() };
-        self.visits.insert(event.ticket, visit);
+        self.visits.entered(event);
         self.queue.entered(event.ticket, event.leave_by)
-    }
-
-    /// No visit's own end is before `floor`.
-    pub(crate) fn raise_visits(&mut self, floor: Timestamp) {
-        for visit in self.visits.values_mut() {
-            visit.ends_at = visit.ends_at.max(floor);
-        }
     }
 
     pub(crate) fn visit_ended(
@@ -110,12 +91,12 @@ impl Opening {
         for hold in released {
             self.hold_ended(hold, HoldState::Released)?;
         }
-        self.visits.remove(&ticket);
+        self.visits.ended(&ticket);
         self.queue.set_state_of(&ticket, state)
     }
 }
 
-/// How many of an event's members a visit takes.
+/// How much a visit counts towards an event's limit of members.
 pub(crate) fn members(visit: &EndedVisit) -> usize {
     1 + visit.released.iter().map(|released| 1 + released.seats.len()).sum::<usize>()
 }

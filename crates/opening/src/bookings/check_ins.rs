@@ -1,16 +1,18 @@
-//! The door: each seat comes in once, whichever door it comes to.
+//! Check-in: each seat is let in once, across all doors.
 
 use serde::{Deserialize, Serialize};
-use usher_events::event::{CheckInUndone, CheckedIn, CodeReplaced};
+use usher_events::event::{CheckInUndone, CheckedIn};
 use usher_events::ids::{BookingId, CheckInId, SeatId, ShowingId};
 use usher_events::time::{Timestamp, rfc3339};
 
+use super::{Booking, Bookings};
 use crate::holds::{MAX_SEATS_OF_HOLD, check_size};
-use crate::sales::Booking;
-use crate::schedule::{check_text, check_time};
-use crate::{ApplyError, Decision, Opening, Refusal, Resource};
+use crate::inventory::Inventory;
+use crate::schedule::checks::{check_text, check_time};
+use crate::{ApplyError, Decision, Refusal, Resource};
 
-/// The most that are kept of one booking, beside one for each further seat: beyond, a copied ticket is no news.
+/// The most check-ins stored for a booking, plus one for each further seat. More would add nothing to the evidence
+/// of a copied ticket.
 const MAX_CHECK_INS: usize = 16;
 /// The longest name of a door, in characters.
 const MAX_DOOR: usize = 60;
@@ -20,15 +22,15 @@ const MAX_DOOR: usize = 60;
 pub struct Arrival {
     /// Their booking's reference, or its id where it has none.
     pub reference: String,
-    /// The showing that the door is for; none: any.
+    /// The showing that the door is for, or `None` for any.
     pub showing: Option<ShowingId>,
-    /// What the door is called.
+    /// The door's name.
     pub door: String,
     /// The seats whose guests are there; empty for all that are not in yet.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub seats: Vec<SeatId>,
-    /// When a door without a network let them in. No part of what makes two commands the
-    /// same: a door that got no answer lets them in, and tells that under the same id.
+    /// When an offline door let them in. Not part of the command's digest: a door that gets no response lets them
+    /// in, and reports that later under the same id.
     #[serde(skip)]
     pub entered_at: Option<Timestamp>,
 }
@@ -36,14 +38,14 @@ pub struct Arrival {
 /// When and where a booking's guests came in.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct CheckIn {
-    /// When.
+    /// When they entered.
     #[serde(with = "rfc3339")]
     pub at: Timestamp,
-    /// At which door.
+    /// The door's name.
     pub door: String,
     /// Its id.
     pub check_in: CheckInId,
-    /// Whose; empty for the whole booking.
+    /// The seats that it covers; empty for the whole booking.
     pub seats: Vec<SeatId>,
 }
 
@@ -54,7 +56,7 @@ impl CheckIn {
 }
 
 impl Booking {
-    /// Where the guests sit now whom a door knew by `seats`, which may be from before a move.
+    /// Maps the `seats` that a door reported, which may be from before a move, to the current ones.
     fn current_seats(&self, seats: &[SeatId], booked: &[SeatId]) -> Vec<SeatId> {
         let mut current = Vec::with_capacity(seats.len());
         for seat in seats {
@@ -67,7 +69,7 @@ impl Booking {
     }
 
     /// Refuses if any of `seats` is checked in.
-    pub(crate) fn check_not_in(&self, id: BookingId, seats: &[SeatId]) -> Result<(), Refusal> {
+    pub(super) fn check_not_in(&self, id: BookingId, seats: &[SeatId]) -> Result<(), Refusal> {
         let earlier = self.check_ins.iter().filter(|known| seats.iter().any(|seat| known.covers(seat)));
         earlier.min_by_key(|known| known.at).map_or(Ok(()), |first| {
             let reference = self.reference.clone().unwrap_or_else(|| id.to_string());
@@ -76,14 +78,15 @@ impl Booking {
     }
 }
 
-impl Opening {
-    /// Lets a booking's guests in, unless they are in. What a door did without a network has
-    /// happened, and is recorded even so: also if the booking was cancelled or its code replaced meanwhile.
+impl Bookings {
+    /// Checks guests in, unless they are already in. An offline check-in has already happened, so it is recorded
+    /// even then, and even if the booking was cancelled or its code replaced meanwhile.
     pub(crate) fn check_in(
         &self,
         now: Timestamp,
         check_in: CheckInId,
         arrival: &Arrival,
+        inventory: &Inventory,
     ) -> Result<Decision, Refusal> {
         let Arrival { reference, showing: expected, door, seats, entered_at } = arrival;
         if door.chars().count() > MAX_DOOR {
@@ -91,20 +94,19 @@ impl Opening {
         }
         check_text("door", door)?;
         entered_at.map_or(Ok(()), |at| check_time("at", at.min(now)))?;
-        let booking = *self.references.get(reference).ok_or(Refusal::UnknownBooking)?;
+        let booking = *self.by_reference.get(reference).ok_or(Refusal::UnknownBooking)?;
         let found = match entered_at {
-            Some(_) => self.bookings.get(&booking).ok_or(Refusal::UnknownBooking)?,
-            None => self.standing_booking(self.booking_called(reference)?)?,
+            Some(_) => self.require(booking)?,
+            None => self.require_active(self.find(reference)?)?,
         };
-        let showing = self.showings[found.showing as usize].showing.showing.clone();
+        let showing = inventory.showing_id(found.showing);
         if expected.as_ref().is_some_and(|expected| *expected != showing) {
             return Err(Refusal::OtherShowing { showing });
         }
-        let booked =
-            self.hall_of(found.showing as usize).map(|hall| hall.ids(&found.seats)).unwrap_or_default();
+        let booked = inventory.seat_ids(found.showing, &found.seats);
         if !seats.is_empty() {
             check_size("seats", seats.len(), MAX_SEATS_OF_HOLD)?;
-            self.known_seats(&showing, seats)?;
+            inventory.require_seats(&showing, seats)?;
         }
         let mut seats = seats.clone();
         if entered_at.is_some() {
@@ -141,44 +143,34 @@ impl Opening {
         ))
     }
 
-    /// Takes a check-in back, so that its guests can come in again.
-    pub(crate) fn undo_check_in(&self, now: Timestamp, check_in: CheckInId) -> Result<Decision, Refusal> {
-        let booking = *self.check_ins.get(&check_in).ok_or(Refusal::UnknownCheckIn)?;
-        let found = self.bookings.get(&booking).ok_or(Refusal::UnknownBooking)?;
+    /// Undoes a check-in, so that its guests can come in again.
+    pub(crate) fn undo_check_in(
+        &self,
+        now: Timestamp,
+        check_in: CheckInId,
+        inventory: &Inventory,
+    ) -> Result<Decision, Refusal> {
+        let booking = *self.by_check_in.get(&check_in).ok_or(Refusal::UnknownCheckIn)?;
+        let found = self.require(booking)?;
         let Some(known) = found.check_ins.iter().find(|known| known.check_in == check_in) else {
             return Ok(Decision::Repeated);
         };
-        let (ticket, showing) = (found.ticket, self.showings[found.showing as usize].showing.showing.clone());
+        let (ticket, showing) = (found.ticket, inventory.showing_id(found.showing));
         let (door, entered_at) = (known.door.clone(), known.at);
         Ok(Decision::Accepted(
             CheckInUndone { at: now, check_in, booking, ticket, showing, door, entered_at }.into(),
         ))
     }
 
-    /// Gives a booking a new reference. A door code contains the reference, and doors accept that when it is typed,
-    /// so a leaked code is void only together with it.
-    pub(crate) fn replace_code(&self, now: Timestamp, booking: BookingId) -> Result<Decision, Refusal> {
-        let found = self.standing_booking(booking)?;
-        let replaced = CodeReplaced {
-            at: now,
-            booking,
-            ticket: found.ticket,
-            payment_reference: found.payment_reference.clone(),
-            showing: self.showings[found.showing as usize].showing.showing.clone(),
-            reference: self.next_reference().to_string(),
-        };
-        Ok(Decision::Accepted(replaced.into()))
-    }
-
-    pub(crate) fn guests_resource(&self, check_in: CheckInId) -> Option<Resource> {
-        let booking = *self.check_ins.get(&check_in)?;
-        let found = self.bookings.get(&booking)?;
+    pub(crate) fn guests_resource(&self, check_in: CheckInId, inventory: &Inventory) -> Option<Resource> {
+        let booking = *self.by_check_in.get(&check_in)?;
+        let found = self.by_id.get(&booking)?;
         Some(Resource::Guests {
             booking,
             reference: found.reference.clone(),
-            showing: self.showings.get(found.showing as usize)?.showing.showing.clone(),
-            seats: self.hall_of(found.showing as usize)?.ids(&found.seats),
-            places: self.places_of(found.showing, &found.seats, &found.fares),
+            showing: inventory.showing_id(found.showing),
+            seats: inventory.hall_of(found.showing)?.ids(&found.seats),
+            places: inventory.named_seats(found.showing, &found.seats, &found.fares),
             check_ins: found.check_ins.clone(),
         })
     }
@@ -186,23 +178,16 @@ impl Opening {
     // --- fold -------------------------------------------------------------
 
     pub(crate) fn checked_in(&mut self, event: &CheckedIn) -> Result<(), ApplyError> {
-        let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
+        let booking = self.known(event.booking)?;
         let (door, seats) = (event.door.clone(), event.seats.clone());
         booking.check_ins.push(CheckIn { at: event.entered_at, door, check_in: event.check_in, seats });
-        self.check_ins.insert(event.check_in, event.booking);
+        self.by_check_in.insert(event.check_in, event.booking);
         Ok(())
     }
 
     pub(crate) fn check_in_undone(&mut self, event: &CheckInUndone) -> Result<(), ApplyError> {
-        let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
+        let booking = self.known(event.booking)?;
         booking.check_ins.retain(|known| known.check_in != event.check_in);
-        Ok(())
-    }
-
-    pub(crate) fn code_replaced(&mut self, event: &CodeReplaced) -> Result<(), ApplyError> {
-        let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
-        booking.reference = Some(event.reference.clone());
-        self.references.insert(event.reference.clone(), event.booking);
         Ok(())
     }
 }

@@ -1,5 +1,171 @@
-//! Changes to bookings after they are confirmed.
+//! Bookings: confirmed holds, with their references and check-ins.
 
-pub(crate) mod cancelling;
-pub(crate) mod check_ins;
-pub(crate) mod moving;
+mod cancelling;
+mod check_ins;
+mod moving;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use hashbrown::HashMap;
+use serde::{Deserialize, Serialize};
+use usher_events::event::{BookingConfirmed, CodeReplaced};
+use usher_events::ids::{BookingId, CheckInId, HoldId, PaymentReference, SeatId, Ticket};
+use usher_events::prices::Fares;
+use usher_events::reference::BookingReference;
+use usher_events::states::BookingState;
+use usher_events::time::Timestamp;
+
+pub(crate) use self::cancelling::Cancellation;
+pub use self::check_ins::{Arrival, CheckIn};
+use crate::draw::Draw;
+use crate::holds::{Hold, Holds};
+use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::inventory::{Inventory, Reseating};
+use crate::{ApplyError, Decision, Refusal, Resource};
+
+/// All bookings, including cancelled ones. References are never forgotten, so none is issued twice.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Bookings {
+    by_id: HashMap<BookingId, Booking>,
+    /// By current or replaced reference. A booking without one is listed under its id.
+    by_reference: HashMap<String, BookingId>,
+    /// Includes check-ins that were undone.
+    by_check_in: HashMap<CheckInId, BookingId>,
+    /// The bookings that a timer still has to cancel, because their showing was cancelled.
+    to_cancel: BTreeSet<BookingId>,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct Booking {
+    ticket: Ticket,
+    hold: HoldId,
+    showing: ShowingIndex,
+    /// The seats that are still booked. Empty once the booking is cancelled.
+    seats: Vec<SeatIndex>,
+    cancelled_seats: Vec<SeatId>,
+    /// For each seat that it was moved from, where that guest sits now. An offline door knows only the former.
+    moved: BTreeMap<SeatId, SeatId>,
+    payment_reference: PaymentReference,
+    reference: Option<String>,
+    late: bool,
+    check_ins: Vec<CheckIn>,
+    /// The fares of the seats that are still booked.
+    fares: Fares,
+    /// False if its visitor confirmed it.
+    is_paid: bool,
+}
+
+impl Bookings {
+    fn require(&self, id: BookingId) -> Result<&Booking, Refusal> {
+        self.by_id.get(&id).ok_or(Refusal::UnknownBooking)
+    }
+
+    /// Refuses a booking that is cancelled, or about to be cancelled with its showing.
+    fn require_active(&self, id: BookingId) -> Result<&Booking, Refusal> {
+        let booking = self.require(id)?;
+        if booking.seats.is_empty() || self.to_cancel.contains(&id) {
+            return Err(Refusal::BookingCancelled);
+        }
+        Ok(booking)
+    }
+
+    pub(crate) fn owner(&self, id: BookingId) -> Result<Ticket, Refusal> {
+        self.require(id).map(|booking| booking.ticket)
+    }
+
+    /// Finds a booking by its current reference, or by its id if it has none.
+    pub(crate) fn find(&self, reference: &str) -> Result<BookingId, Refusal> {
+        let id = *self.by_reference.get(reference).ok_or(Refusal::UnknownBooking)?;
+        let current = self.by_id.get(&id).and_then(|booking| booking.reference.as_deref());
+        if current.is_some_and(|current| current != reference) { Err(Refusal::CodeReplaced) } else { Ok(id) }
+    }
+
+    /// Whether the showing has ever had a booking.
+    pub(crate) fn any_in(&self, showing: ShowingIndex) -> bool {
+        self.by_id.values().any(|booking| booking.showing == showing)
+    }
+
+    pub(crate) fn next_reference(&self, draw: &Draw) -> String {
+        BookingReference::nth(draw.seed_commitment(), self.by_reference.len() as u64).to_string()
+    }
+
+    /// Gives a booking a new reference. A door code contains the reference, and doors accept that when it is typed,
+    /// so a leaked code is void only together with it.
+    pub(crate) fn replace_code(
+        &self,
+        now: Timestamp,
+        booking: BookingId,
+        inventory: &Inventory,
+        draw: &Draw,
+    ) -> Result<Decision, Refusal> {
+        let found = self.require_active(booking)?;
+        let replaced = CodeReplaced {
+            at: now,
+            booking,
+            ticket: found.ticket,
+            payment_reference: found.payment_reference.clone(),
+            showing: inventory.showing_id(found.showing),
+            reference: self.next_reference(draw),
+        };
+        Ok(Decision::Accepted(replaced.into()))
+    }
+
+    pub(crate) fn resource(
+        &self,
+        booking: BookingId,
+        inventory: &Inventory,
+        holds: &Holds,
+    ) -> Option<Resource> {
+        let found = self.by_id.get(&booking)?;
+        Some(Resource::Booking {
+            booking,
+            state: if found.seats.is_empty() { BookingState::Cancelled } else { BookingState::Booked },
+            hold: found.hold,
+            showing: inventory.showing_id(found.showing),
+            seats: inventory.seat_ids(found.showing, &found.seats),
+            places: inventory.named_seats(found.showing, &found.seats, &found.fares),
+            payment_reference: found.payment_reference.clone(),
+            reference: found.reference.clone(),
+            late: found.late,
+            swapped: holds.get(found.hold).is_some_and(Hold::was_swapped),
+        })
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    fn known(&mut self, id: BookingId) -> Result<&mut Booking, ApplyError> {
+        self.by_id.get_mut(&id).ok_or(ApplyError::Booking(id))
+    }
+
+    pub(crate) fn confirmed(&mut self, event: &BookingConfirmed, hold: &Hold, by_visitor: bool) {
+        let booking = Booking {
+            ticket: event.ticket,
+            hold: event.hold,
+            showing: hold.showing(),
+            seats: hold.seats().to_vec(),
+            cancelled_seats: Vec::new(),
+            moved: BTreeMap::new(),
+            payment_reference: event.payment_reference.clone(),
+            reference: event.reference.clone(),
+            late: event.late,
+            check_ins: Vec::new(),
+            fares: event.fares.clone(),
+            is_paid: !by_visitor,
+        };
+        self.by_id.insert(event.booking, booking);
+        let reference = event.reference.clone().unwrap_or_else(|| event.booking.to_string());
+        self.by_reference.insert(reference, event.booking);
+    }
+
+    pub(crate) fn code_replaced(&mut self, event: &CodeReplaced) -> Result<(), ApplyError> {
+        self.known(event.booking)?.reference = Some(event.reference.clone());
+        self.by_reference.insert(event.reference.clone(), event.booking);
+        Ok(())
+    }
+
+    pub(crate) fn reseat(&mut self, reseating: &Reseating) {
+        for booking in self.by_id.values_mut() {
+            reseating.apply(booking.showing, &mut booking.seats);
+        }
+    }
+}

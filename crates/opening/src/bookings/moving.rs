@@ -1,51 +1,56 @@
-//! Bookings that staff move to other seats.
+//! Moving a booking to other seats.
 
 use usher_events::event::BookingMoved;
-use usher_events::ids::{BookingId, SeatId, Ticket};
+use usher_events::ids::{BookingId, SeatId};
 use usher_events::plan::SeatLabel;
-use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
-use crate::schedule::check_text;
-use crate::{ApplyError, Decision, Opening, Refusal};
+use super::Bookings;
+use crate::choosing::PlaceRules;
+use crate::holds::without;
+use crate::indexes::SeatIndex;
+use crate::inventory::Inventory;
+use crate::schedule::checks::check_text;
+use crate::{ApplyError, Decision, Refusal};
 
-impl Opening {
-    /// Gives a booking `seats` instead of its own, also after the sale. Seats may be among
-    /// both. With a reason to `block` them, nobody gets those that it leaves.
+impl Bookings {
+    /// Replaces a booking's seats with `seats`, which may include some of them. Works after the sale, too. With a
+    /// reason to `block` them, the vacated seats stay off sale.
     ///
     /// A move changes no payment. The new seats must currently cost the same as the old ones, and inherit their
     /// ticket types and what was paid for them.
-    pub(crate) fn move_booking(
+    pub(crate) fn move_to(
         &self,
         now: Timestamp,
         booking: BookingId,
         seats: &[SeatId],
         block: Option<&String>,
+        inventory: &Inventory,
     ) -> Result<Decision, Refusal> {
-        let found = self.standing_booking(booking)?;
+        let found = self.require_active(booking)?;
         block.map_or(Ok(()), |reason| check_text("block", reason))?;
         if seats.len() != found.seats.len() {
             let problem = format!("expected as many seats as are booked: {}", found.seats.len());
             return Err(Refusal::invalid("seats", problem));
         }
-        let showing = self.showings[found.showing as usize].showing.showing.clone();
-        let (at, wanted) = self.known_seats(&showing, seats)?;
+        let showing = inventory.showing_id(found.showing);
+        let (at, wanted) = inventory.require_seats(&showing, seats)?;
         let (left, taken) = (without(&found.seats, &wanted), without(&wanted, &found.seats));
         if taken.is_empty() {
             return Ok(Decision::Already);
         }
-        // Cancelling it again could not be told from the first request, sent again.
-        if let Some(seat) = seats.iter().find(|seat| found.given_up.contains(seat)) {
+        // A second cancellation of such a seat would look like a retry of the first.
+        if let Some(seat) = seats.iter().find(|seat| found.cancelled_seats.contains(seat)) {
             return Err(Refusal::invalid(
                 "seats",
                 format!("`{seat}` was cancelled from this booking; make a new booking for it"),
             ));
         }
-        self.check_places(now, Ticket::HOUSE, at, &found.seats, &wanted, false)?;
-        let hall = self.hall_of(at).ok_or(Refusal::UnknownPlan)?;
-        let by_price = |seats: Vec<u32>| {
+        inventory.check_seats(at, PlaceRules::of_the_house(), &found.seats, &wanted, false)?;
+        let hall = inventory.hall_of(at).ok_or(Refusal::UnknownPlan)?;
+        let by_price = |seats: Vec<SeatIndex>| {
             let prices =
-                hall.offered(seats.iter().copied(), &self.showings[at].showing.prices).into_iter().map(price);
+                hall.offered(seats.iter().copied(), &inventory.showing(at).prices).into_iter().map(price);
             let mut priced: Vec<_> = prices.zip(seats).collect();
             priced.sort_by(|one, other| one.0.cmp(&other.0));
             priced.into_iter().unzip::<_, _, Vec<_>, Vec<_>>()
@@ -56,7 +61,7 @@ impl Opening {
             return Err(Refusal::invalid("seats", problem));
         }
         let mut fares = found.fares.clone();
-        for (old, new) in hall.places(left.iter().copied()).iter().zip(hall.places(taken.iter().copied())) {
+        for (old, new) in hall.labels(left.iter().copied()).iter().zip(hall.labels(taken.iter().copied())) {
             fares.set(&new, found.fares.of(old));
         }
         let moved = BookingMoved {
@@ -76,11 +81,8 @@ impl Opening {
 
     // --- fold -------------------------------------------------------------
 
-    pub(crate) fn booking_moved(&mut self, event: &BookingMoved) -> Result<(), ApplyError> {
-        let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
-        self.seats_blocked(&event.showing, &event.left, event.blocked.is_some())?;
-        self.set_seats(showing, &seats, SeatState::Booked);
-        let booking = self.bookings.get_mut(&event.booking).ok_or(ApplyError::Booking(event.booking))?;
+    pub(crate) fn moved(&mut self, event: &BookingMoved, seats: Vec<SeatIndex>) -> Result<(), ApplyError> {
+        let booking = self.known(event.booking)?;
         (booking.seats, booking.fares) = (seats, event.fares.only(&event.seats));
         booking.moved.extend(event.left.iter().map(|seat| (seat.clone(), seat.clone())));
         let checked_in = booking.check_ins.iter_mut().flat_map(|check_in| &mut check_in.seats);
@@ -93,10 +95,6 @@ impl Opening {
     }
 }
 
-fn without(seats: &[u32], others: &[u32]) -> Vec<u32> {
-    seats.iter().copied().filter(|seat| !others.contains(seat)).collect()
-}
-
-fn price(place: SeatLabel) -> Option<(u64, String)> {
-    place.price.map(|price| (price.amount, price.currency))
+fn price(label: SeatLabel) -> Option<(u64, String)> {
+    label.price.map(|price| (price.amount, price.currency))
 }

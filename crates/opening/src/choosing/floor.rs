@@ -7,6 +7,8 @@ use serde::{Deserialize, Serialize};
 use usher_events::plan::{Front, Plan, Point, Row, SeatKind, Zone};
 use usher_events::text;
 
+use super::Seat;
+
 /// How far the farthest seat of a hall is from its focal point.
 pub(super) const FARTHEST: u16 = 10_000;
 /// Beyond this many times the usual gap of its zone there is an aisle.
@@ -193,8 +195,8 @@ impl Floor {
     }
 
     /// The category of all of `seats`, if they are of one.
-    pub(super) fn common_category(&self, seats: &[u32]) -> Option<u16> {
-        self.category_of_all(seats.iter().map(|seat| *seat as usize))
+    pub(super) fn common_category(&self, seats: &[impl Seat]) -> Option<u16> {
+        self.category_of_all(seats.iter().map(|seat| seat.position()))
     }
 
     fn category_of_all(&self, seats: impl Iterator<Item = usize>) -> Option<u16> {
@@ -204,9 +206,9 @@ impl Floor {
     }
 
     /// How far the seats that matter are from the middle of `seats`.
-    pub(super) fn far_from(&self, seats: &[u32], matters: impl Fn(usize) -> bool) -> Vec<u16> {
+    pub(super) fn far_from(&self, seats: &[impl Seat], matters: impl Fn(usize) -> bool) -> Vec<u16> {
         let count = seats.len().max(1) as f64;
-        let places = || seats.iter().map(|seat| self.spots[*seat as usize].place());
+        let places = || seats.iter().map(|seat| self.spots[seat.position()].place());
         let (x, y) = (places().map(|at| at.x).sum::<f64>(), places().map(|at| at.y).sum::<f64>());
         self.distances(Point { x: x / count, y: y / count }, matters)
     }

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use super::ask::Ask;
 use super::search::{Choice, Survey};
 use super::vacancy::{Far, Vacancy};
-use super::{Floor, MAX_BEST, PlaceRules, Relax};
+use super::{Floor, MAX_BEST, PlaceRules, Relax, Seat};
+use crate::indexes::SeatIndex;
 
 /// At how many wheelchair places, the best ones, a party is looked for that
 /// does not fit into one row: each costs as much as a small hall.
@@ -89,7 +90,7 @@ impl FreeSeats<'_> {
 
     /// As many seats as near as possible to `seats`, of the same category if
     /// there are such.
-    pub(crate) fn nearest(&self, seats: &[u32]) -> Option<Vec<u32>> {
+    pub(crate) fn nearest(&self, seats: &[SeatIndex]) -> Option<Vec<SeatIndex>> {
         if seats.len() > MAX_BEST {
             return None;
         }
@@ -98,7 +99,7 @@ impl FreeSeats<'_> {
         let far = Far { seats: &far, rows: &rows };
         let best = |category| self.least_far(seats.len(), category, Relax::Split, far);
         let category = self.floor.common_category(seats);
-        let found = category.and_then(|category| best(Some(category))).or_else(|| best(None))?.seats;
+        let found = category.and_then(|category| best(Some(category))).or_else(|| best(None))?.into_seats();
         // Who asks for two places for wheelchairs is not helped by one.
         let enough = !self.wheelchair || self.places_in(&found) >= self.places_in(seats);
         enough.then_some(found)
@@ -106,12 +107,12 @@ impl FreeSeats<'_> {
 
     /// The single seats that a hold of `seats` would leave, if it may not: none
     /// where no choice of the same size leaves none.
-    pub(crate) fn singles_left(&self, seats: &[u32]) -> Vec<u32> {
+    pub(crate) fn singles_left(&self, seats: &[impl Seat]) -> Vec<u32> {
         if !self.rules.no_single_seat {
             return Vec::new();
         }
         let (floor, count, category) = (self.floor, seats.len(), self.floor.common_category(seats));
-        let rows: BTreeSet<usize> = seats.iter().map(|seat| floor.row_of(*seat as usize)).collect();
+        let rows: BTreeSet<usize> = seats.iter().map(|seat| floor.row_of(seat.position())).collect();
         let survey = |row| Survey::of(floor, floor.row(row), None, |_| 0, |seat| self.is_usual(seat));
         let singles: Vec<u32> = rows.into_iter().flat_map(|row| survey(row).singles_left(seats)).collect();
         let another = || match self.wheelchair {
@@ -151,7 +152,7 @@ impl FreeSeats<'_> {
             && self.rules.let_anybody(self.floor, self.vacancy, seat)
     }
 
-    fn places_in(&self, seats: &[u32]) -> usize {
-        seats.iter().filter(|seat| self.floor.is_wheelchair_place(**seat as usize)).count()
+    fn places_in(&self, seats: &[SeatIndex]) -> usize {
+        seats.iter().filter(|seat| self.floor.is_wheelchair_place(seat.position())).count()
     }
 }

@@ -16,6 +16,8 @@ use serde::{Deserialize, Serialize};
 
 pub use rules::PlaceRule;
 
+use crate::indexes::SeatIndex;
+
 pub(super) use floor::Floor;
 pub(super) use free::FreeSeats;
 pub(super) use rules::PlaceRules;
@@ -26,6 +28,23 @@ pub(super) use vacancy::Vacancy;
 /// The most seats that are chosen at once: as many as a policy lets one
 /// visitor have.
 pub(super) const MAX_BEST: usize = 100;
+
+/// A seat, as a [`SeatIndex`] or as the plain number that the search computes with.
+pub(crate) trait Seat: Copy {
+    fn position(self) -> usize;
+}
+
+impl Seat for SeatIndex {
+    fn position(self) -> usize {
+        SeatIndex::position(self)
+    }
+}
+
+impl Seat for u32 {
+    fn position(self) -> usize {
+        self as usize
+    }
+}
 
 /// How far the best seats may be from what people like, step by step: each
 /// step allows what is before it, too.

@@ -5,7 +5,7 @@ use usher_events::plan::{SeatKind, Showing};
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use super::{Floor, Vacancy};
+use super::{Floor, Seat, Vacancy};
 
 /// A rule about seats that an opening's policy switches on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
@@ -64,25 +64,25 @@ impl PlaceRules {
     }
 
     /// Which of `seats` are not for who asks for all of them, and by which rule.
-    pub(crate) fn not_for_you(
+    pub(crate) fn not_for_you<S: Seat>(
         &self,
         floor: &Floor,
         vacancy: &Vacancy,
-        seats: &[u32],
+        seats: &[S],
         wheelchair: bool,
-    ) -> Vec<(u32, PlaceRule)> {
-        let broken = |seat: &u32| match floor.kind(*seat as usize) {
+    ) -> Vec<(S, PlaceRule)> {
+        let broken = |seat: &S| match floor.kind(seat.position()) {
             Some(SeatKind::Wheelchair) if self.wheelchair_kept && !wheelchair => {
                 Some((*seat, PlaceRule::WheelchairKept))
             }
             Some(SeatKind::Companion) if self.companion_with_wheelchair => {
-                let party = floor.party(*seat as usize);
+                let party = floor.party(seat.position());
                 let mut places = party.filter(|place| floor.is_wheelchair_place(*place)).peekable();
-                let is_chosen = |place: usize| seats.iter().any(|seat| *seat as usize == place);
+                let is_chosen = |place: usize| seats.iter().any(|seat| seat.position() == place);
                 let alone = places.peek().is_some() && !places.any(is_chosen);
                 alone.then_some((*seat, PlaceRule::CompanionWithWheelchair))
             }
-            Some(SeatKind::House) if self.house_kept && !vacancy.released.contains(seat) => {
+            Some(SeatKind::House) if self.house_kept && !vacancy.released.contains(&seat.position()) => {
                 Some((*seat, PlaceRule::HouseKept))
             }
             _ => None,

@@ -7,7 +7,8 @@
 
 use std::ops::Range;
 
-use super::{Floor, Relax};
+use super::{Floor, Relax, Seat};
+use crate::indexes::SeatIndex;
 
 #[cfg(test)]
 thread_local! {
@@ -40,6 +41,10 @@ impl Choice {
     /// What had to be relaxed for it.
     pub(crate) fn relaxed(&self) -> Relax {
         self.score.relaxed
+    }
+
+    pub(crate) fn into_seats(self) -> Vec<SeatIndex> {
+        self.seats.into_iter().map(SeatIndex::from).collect()
     }
 }
 
@@ -135,12 +140,12 @@ impl<'a> Survey<'a> {
 
     /// The free seats that would be without a free neighbour if `seats` were
     /// taken, and are not now.
-    pub(super) fn singles_left(&self, seats: &[u32]) -> Vec<u32> {
+    pub(super) fn singles_left(&self, seats: &[impl Seat]) -> Vec<u32> {
         let stays = |seat: usize, run: &Range<usize>| {
-            run.contains(&seat) && u32::try_from(seat).is_ok_and(|seat| !seats.contains(&seat))
+            run.contains(&seat) && seats.iter().all(|taken| taken.position() != seat)
         };
         let mut singles = Vec::new();
-        for seat in seats.iter().map(|seat| *seat as usize) {
+        for seat in seats.iter().map(|seat| seat.position()) {
             let Some(run) = self.run_with(seat) else { continue };
             let left = seat.checked_sub(1).filter(|left| !stays(left.wrapping_sub(1), run));
             let right = Some(seat + 1).filter(|right| !stays(right + 1, run));

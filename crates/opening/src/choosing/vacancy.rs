@@ -10,7 +10,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::floor::FARTHEST;
-use super::{Floor, PlaceRules, Relax};
+use super::{Floor, PlaceRules, Relax, Seat};
 
 /// So many free seats side by side are told from more.
 const LONG: usize = 31;
@@ -30,7 +30,7 @@ pub(crate) struct Vacancy {
     /// have none.
     by_category: Vec<u32>,
     /// The house's seats that are on sale all the same.
-    pub(crate) released: BTreeSet<u32>,
+    pub(crate) released: BTreeSet<usize>,
 }
 
 /// How far seats are from a point, up to [`FARTHEST`].
@@ -82,15 +82,15 @@ impl Vacancy {
 
     /// Some seats become free, or taken. Others may go on looking at what was
     /// free before.
-    pub(crate) fn set(shared: &mut Arc<Self>, floor: &Floor, seats: &[u32], free: bool) {
-        if seats.iter().any(|seat| shared.is_free(*seat as usize) != free) {
+    pub(crate) fn set(shared: &mut Arc<Self>, floor: &Floor, seats: &[impl Seat], free: bool) {
+        if seats.iter().any(|seat| shared.is_free(seat.position()) != free) {
             Arc::make_mut(shared).change(floor, seats, free);
         }
     }
 
-    fn change(&mut self, floor: &Floor, seats: &[u32], free: bool) {
+    fn change(&mut self, floor: &Floor, seats: &[impl Seat], free: bool) {
         let mut rows = Vec::new();
-        for seat in seats.iter().map(|seat| *seat as usize) {
+        for seat in seats.iter().map(|seat| seat.position()) {
             if self.is_free(seat) == free {
                 continue;
             }

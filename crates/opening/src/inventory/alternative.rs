@@ -1,8 +1,7 @@
-//! Seats to take instead of those that were refused.
+//! Seats to suggest instead of refused ones.
 //!
-//! A search through a hall is nothing for a writer, for which everybody waits:
-//! it keeps what is needed for one, as it is at the decision, and whoever
-//! answers looks.
+//! Searching a hall is too slow for the writer's thread. The refusal captures the state at the time of the
+//! decision, and the request handler searches.
 
 use std::sync::Arc;
 
@@ -11,35 +10,35 @@ use usher_events::ids::SeatId;
 use usher_events::plan::SeatLabel;
 use usher_events::prices::Prices;
 
+use super::Hall;
 use crate::choosing::{FreeSeats, PlaceRules, Vacancy};
-use crate::inventory::Hall;
+use crate::indexes::SeatIndex;
 
-/// The nearest seats that might have been held instead, as many as were asked
-/// for.
+/// The nearest seats that could have been held instead, as many as were requested.
 #[derive(Debug, Clone)]
 pub enum Alternative {
-    /// Nobody has looked for any.
+    /// The search has not run.
     Unsought(Arc<Search>),
-    /// These, or none; and where, if anybody looked.
+    /// The search, if there was one, and its result.
     Sought(Option<Arc<Search>>, Option<Vec<SeatId>>),
 }
 
-/// What is needed to look for seats: what was free when it was decided.
+/// The inputs of a search, as they were when the command was refused.
 #[derive(Debug)]
 pub struct Search {
-    pub(crate) hall: Arc<Hall>,
-    pub(crate) vacancy: Arc<Vacancy>,
-    pub(crate) prices: Prices,
-    /// Those of who asks, which are free for them.
-    pub(crate) own: Vec<u32>,
-    pub(crate) rules: PlaceRules,
-    pub(crate) wheelchair: bool,
-    /// Those that were refused.
-    pub(crate) seats: Vec<u32>,
+    pub(super) hall: Arc<Hall>,
+    pub(super) vacancy: Arc<Vacancy>,
+    pub(super) prices: Prices,
+    /// The requester's own seats, which count as free.
+    pub(super) own: Vec<SeatIndex>,
+    pub(super) rules: PlaceRules,
+    pub(super) wheelchair: bool,
+    /// The refused seats.
+    pub(super) seats: Vec<SeatIndex>,
 }
 
 impl Alternative {
-    /// The seats, for which a whole hall may be searched.
+    /// Returns the seats, which may take a search of the whole hall.
     pub fn seek(&self) -> Option<Vec<SeatId>> {
         match self {
             Self::Unsought(search) => search.run(),
@@ -47,12 +46,12 @@ impl Alternative {
         }
     }
 
-    /// The same with what was found.
+    /// A copy that stores the search's result.
     pub fn with(&self, found: Option<Vec<SeatId>>) -> Self {
         Self::Sought(self.search().cloned(), found)
     }
 
-    /// What people call `refused` seats, and these if somebody has looked for them.
+    /// The labels of the `refused` seats, and of the alternative if the search has run.
     pub fn places<'a>(&'a self, refused: impl IntoIterator<Item = &'a SeatId>) -> Vec<SeatLabel> {
         let Some(Search { hall, prices, .. }) = self.search().map(Arc::as_ref) else { return Vec::new() };
         let found = if let Self::Sought(_, Some(found)) = self { found.as_slice() } else { &[] };
@@ -73,14 +72,14 @@ impl From<Option<Vec<SeatId>>> for Alternative {
     }
 }
 
-/// Two are the same if they are the same seats.
+/// Compares the seats, and searches for them if necessary.
 impl PartialEq for Alternative {
     fn eq(&self, other: &Self) -> bool {
         self.seek() == other.seek()
     }
 }
 
-/// What nobody has looked for is not told.
+/// Serialises as null until the search has run.
 impl Serialize for Alternative {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {

@@ -1,114 +1,109 @@
-//! What is left for who comes next: nobody is called into a hall that is sold out.
+//! How many seats are on general sale, so that nobody is admitted to a sold-out opening.
 
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
+use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use crate::Opening;
+use super::{Inventory, ShowingSeats};
 use crate::choosing::PlaceRules;
-use crate::inventory::ShowingSeats;
+use crate::indexes::ShowingIndex;
 
-/// The showings that have seats left. Every event asks whether a seat is left, and must not
-/// search thousands of sold-out showings for it. Built on first use, and not stored.
+/// The showings that have available seats, at each of [`EARLY_AND_LATE`]. Availability is checked after every
+/// event, which must not scan thousands of sold-out showings. Built on first use, and not serialised.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Stock(OnceLock<[ByStart; 2]>);
+pub(super) struct AvailableShowings(OnceLock<[ByStart; 2]>);
 
-/// Showings by their start and their index.
-type ByStart = BTreeSet<(Timestamp, usize)>;
+type ByStart = BTreeSet<(Timestamp, ShowingIndex)>;
 
-/// A time before any wheelchair place is released, and one after all are. The stock has a set for each.
+/// A time before any wheelchair space goes on general sale, and one after all have.
 const EARLY_AND_LATE: [Timestamp; 2] = [Timestamp(i64::MIN), Timestamp::MAX];
 
-impl Stock {
-    /// For rare changes: of the policy, or of a showing's time, hall or cancellation.
-    pub(crate) fn reset(&mut self) {
-        self.0.take();
-    }
-}
-
-impl Opening {
-    /// How many more may come in, at most `most`, so that each finds a seat: whoever
-    /// is in and holds none may still take one. All where the policy does not ask for
-    /// that, or no seats are sold here.
-    pub(crate) fn seats_for(&self, most: u32, now: Timestamp) -> u32 {
-        if !self.policy.only_while_seats_last || self.showings.is_empty() {
-            return most;
-        }
-        let here = self.queue.admitted_or_inside();
-        let choosing = here.saturating_sub(self.holding) as usize;
-        let enough = choosing + most as usize;
-        let mut left = 0;
-        for shown in self.with_seats_left(now) {
-            left += self.left_in(shown, now);
-            if left >= enough {
-                return most;
+impl Inventory {
+    /// The number of available seats in all showings. Stops counting at `limit`.
+    pub(crate) fn available_up_to(&self, limit: usize, now: Timestamp, policy: &Policy) -> usize {
+        let [early, late] = self.available_showings(policy);
+        let on_sale = after(Timestamp(now.0.saturating_sub(i64::from(policy.sold_until_s) * 1_000)));
+        let reserved = after(now.plus_s(policy.wheelchair_until_s.unwrap_or(0))).max(on_sale);
+        let mut available = 0;
+        for (_, at) in late.range(on_sale..reserved).chain(early.range(reserved..)) {
+            available += self.available_in(*at, now, policy);
+            if available >= limit {
+                return limit;
             }
         }
-        u32::try_from(left.saturating_sub(choosing)).unwrap_or(most)
+        available
     }
 
-    pub(crate) fn is_on_sale(&self, shown: &ShowingSeats, now: Timestamp) -> bool {
-        !shown.showing.cancelled && now < self.policy.sold_until(shown.showing.starts_at)
+    /// Whether there are showings, and none has an available seat.
+    pub(crate) fn is_sold_out(&self, now: Timestamp, policy: &Policy) -> bool {
+        let mut showings = (0..self.showings.len()).map(ShowingIndex::new);
+        !self.is_empty() && showings.all(|at| self.available_in(at, now, policy) == 0)
     }
 
-    /// How many seats of a showing whoever comes may have.
-    pub(crate) fn left_in(&self, shown: &ShowingSeats, now: Timestamp) -> usize {
-        if !self.is_on_sale(shown, now) {
+    pub(crate) fn is_on_sale(&self, at: ShowingIndex, now: Timestamp, policy: &Policy) -> bool {
+        let showing = self.showing(at);
+        !showing.cancelled && now < policy.sold_until(showing.starts_at)
+    }
+
+    /// The number of seats in a showing that any visitor may hold.
+    pub(crate) fn available_in(&self, at: ShowingIndex, now: Timestamp, policy: &Policy) -> usize {
+        if !self.is_on_sale(at, now, policy) {
             return 0;
         }
-        let rules = PlaceRules::in_force(&self.policy, &shown.showing, now);
-        self.halls.get(&shown.showing.plan).map_or(0, |hall| shown.vacancy.left(&hall.floor, rules))
+        let rules = PlaceRules::in_force(policy, self.showing(at), now);
+        self.hall_of(at).map_or(0, |hall| self.seats(at).vacancy.left(&hall.floor, rules))
     }
 
-    /// When places that are kept for wheelchairs are for everybody next, in a showing that then has seats left.
-    pub(crate) fn next_unkept(&self, now: Timestamp) -> Option<Timestamp> {
-        let [_, late] = self.stock();
-        let (starts_at, _) = late.range(after(now.plus_s(self.policy.wheelchair_until_s?))..).next()?;
-        self.policy.wheelchair_until(*starts_at)
+    /// When wheelchair spaces next go on general sale, in a showing that then has available seats.
+    pub(crate) fn next_wheelchair_release(&self, now: Timestamp, policy: &Policy) -> Option<Timestamp> {
+        let [_, late] = self.available_showings(policy);
+        let (starts_at, _) = late.range(after(now.plus_s(policy.wheelchair_until_s?))..).next()?;
+        policy.wheelchair_until(*starts_at)
     }
 
-    /// The showings that are on sale and have seats left at `now`.
-    fn with_seats_left(&self, now: Timestamp) -> impl Iterator<Item = &ShowingSeats> {
-        let [early, late] = self.stock();
-        let on_sale = after(Timestamp(now.0.saturating_sub(i64::from(self.policy.sold_until_s) * 1_000)));
-        let kept = after(now.plus_s(self.policy.wheelchair_until_s.unwrap_or(0))).max(on_sale);
-        late.range(on_sale..kept).chain(early.range(kept..)).map(|(_, at)| &self.showings[*at])
-    }
-
-    fn stock(&self) -> &[ByStart; 2] {
-        self.stock.0.get_or_init(|| {
+    fn available_showings(&self, policy: &Policy) -> &[ByStart; 2] {
+        self.available.0.get_or_init(|| {
             EARLY_AND_LATE.map(|time| {
-                let left = self.showings.iter().enumerate().filter(|(_, shown)| self.has_left(shown, time));
-                left.map(|(at, shown)| (shown.showing.starts_at, at)).collect()
+                let showings = self.showings.iter().enumerate();
+                let available = showings.filter(|(_, seats)| self.has_available(seats, time, policy));
+                available.map(|(at, seats)| (seats.showing.starts_at, ShowingIndex::new(at))).collect()
             })
         })
     }
 
-    /// Whether a showing has a seat for anybody under the seating rules of `time`.
-    fn has_left(&self, shown: &ShowingSeats, time: Timestamp) -> bool {
-        let rules = PlaceRules::in_force(&self.policy, &shown.showing, time);
-        let hall = self.halls.get(&shown.showing.plan).filter(|_| !shown.showing.cancelled);
-        hall.is_some_and(|hall| shown.vacancy.has_left(&hall.floor, rules))
+    /// Whether a showing has a seat that any visitor may hold under the seating rules at `time`.
+    fn has_available(&self, seats: &ShowingSeats, time: Timestamp, policy: &Policy) -> bool {
+        let rules = PlaceRules::in_force(policy, &seats.showing, time);
+        let hall = self.halls.get(&seats.showing.plan).filter(|_| !seats.showing.cancelled);
+        hall.is_some_and(|hall| seats.vacancy.has_left(&hall.floor, rules))
     }
 
-    /// A showing is new, or its seats have changed.
-    pub(crate) fn restock(&mut self, at: usize) {
-        let Some(mut stock) = self.stock.0.take() else { return };
-        let shown = &self.showings[at];
-        let key = (shown.showing.starts_at, at);
-        for (showings, time) in stock.iter_mut().zip(EARLY_AND_LATE) {
-            if self.has_left(shown, time) {
+    // --- fold -------------------------------------------------------------
+
+    /// For rare changes: of the policy, or of a showing's time, hall or cancellation.
+    pub(crate) fn invalidate_availability(&mut self) {
+        self.available.0.take();
+    }
+
+    /// For a showing that is new, or whose seats have changed.
+    pub(super) fn update_availability(&mut self, at: ShowingIndex, policy: &Policy) {
+        let Some(mut available) = self.available.0.take() else { return };
+        let seats = self.seats(at);
+        let key = (seats.showing.starts_at, at);
+        for (showings, time) in available.iter_mut().zip(EARLY_AND_LATE) {
+            if self.has_available(seats, time, policy) {
                 showings.insert(key);
             } else {
                 showings.remove(&key);
             }
         }
-        self.stock.0 = stock.into();
+        self.available.0 = available.into();
     }
 }
 
-/// Sorts after the showings that start at `time` or earlier.
-fn after(time: Timestamp) -> (Timestamp, usize) {
-    (time, usize::MAX)
+/// A key that sorts after the showings that start at `time` or earlier.
+fn after(time: Timestamp) -> (Timestamp, ShowingIndex) {
+    (time, u32::MAX.into())
 }

@@ -1,43 +1,149 @@
-//! The halls of an opening, for whoever keeps those once that many openings have.
+//! A hall: the seats of one plan, prepared for lookups and searches.
 
-use std::collections::BTreeMap;
+use std::fmt;
 use std::sync::Arc;
 
-use usher_events::ids::{Hash, PlanName};
+use hashbrown::HashMap;
+use serde::{Deserialize, Serialize, Serializer};
+use usher_events::ids::{Hash, SeatId};
+use usher_events::plan::{Names, OpensAt, Plan, SeatLabel, Showing};
+use usher_events::prices::{Fares, Prices};
+use usher_events::states::SeatState;
+use usher_events::time::Timestamp;
 
-use crate::Opening;
-use crate::inventory::Hall;
+use crate::Refusal;
+use crate::choosing::{Floor, Vacancy};
+use crate::indexes::SeatIndex;
+
+/// The most seats with a price of their own in a showing. Every waiting page loads these.
+const MAX_SEAT_PRICES: usize = 2_000;
+
+/// The seats of a plan. Of its drawing, only the seats' positions are kept. Immutable, and shared between showings
+/// and openings.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct Hall {
+    plan: Hash,
+    pub(super) seats: Vec<SeatId>,
+    index: HashMap<SeatId, SeatIndex>,
+    /// The seats that start off sale.
+    blocked: Vec<u32>,
+    /// The seats that go on sale at a set time.
+    pub(super) opens: Vec<(Timestamp, SeatIndex)>,
+    names: Names,
+    pub(super) prices: Prices,
+    pub(super) floor: Floor,
+    /// The free seats of a new showing.
+    pub(super) vacancy: Arc<Vacancy>,
+}
 
 impl Hall {
-    /// The digest of its plan: equal plans are equal halls.
+    pub(crate) fn new(plan: &Plan) -> Self {
+        let seats: Vec<SeatId> = plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect();
+        let index: HashMap<SeatId, SeatIndex> =
+            seats.iter().cloned().zip((0..).map(SeatIndex::new)).collect();
+        let find = |seat: &SeatId| index.get(seat).copied();
+        let blocked = plan.details.blocked_at_first().into_iter().filter_map(find);
+        let mut blocked: Vec<u32> = blocked.map(u32::from).collect();
+        // They come as an unordered set, and the same plan must give the same hall on every instance.
+        blocked.sort_unstable();
+        let opens = plan.details.opens_at.iter();
+        let opens = opens.filter_map(|(seat, OpensAt(at))| Some((*at, find(seat)?))).collect();
+        let (names, floor) = (Names::of(plan), Floor::new(plan));
+        let vacancy = Arc::new(Vacancy::new(&floor, &blocked));
+        let prices = plan.details.prices();
+        // The plan was parsed from JSON, so serialising it cannot fail.
+        let text = serde_json::to_vec(plan).unwrap_or_default();
+        let plan = Hash(blake3::hash(&text).into());
+        Self { plan, seats, index, blocked, opens, names, prices, floor, vacancy }
+    }
+
+    /// The digest of its plan. Halls with the same digest are equal.
     pub fn plan(&self) -> Hash {
         self.plan
     }
+
+    /// The state of each seat in a new showing.
+    pub(super) fn initial_states(&self) -> Vec<SeatState> {
+        let mut states = vec![SeatState::Free; self.seats.len()];
+        for seat in &self.blocked {
+            states[*seat as usize] = SeatState::Blocked;
+        }
+        states
+    }
+
+    pub(super) fn find(&self, seat: &SeatId) -> Option<SeatIndex> {
+        self.index.get(seat).copied()
+    }
+
+    pub(super) fn id(&self, seat: SeatIndex) -> SeatId {
+        self.seats[seat.position()].clone()
+    }
+
+    pub(crate) fn ids(&self, seats: &[SeatIndex]) -> Vec<SeatId> {
+        seats.iter().map(|seat| self.id(*seat)).collect()
+    }
+
+    /// The labels of `seats`, with the plan's prices.
+    pub(crate) fn labels(&self, seats: impl IntoIterator<Item = SeatIndex>) -> Vec<SeatLabel> {
+        seats.into_iter().filter_map(|seat| self.names.place(seat.position(), self.id(seat))).collect()
+    }
+
+    /// The labels of `seats`, with the standard prices of a showing that has `prices`.
+    pub(crate) fn offered(
+        &self,
+        seats: impl IntoIterator<Item = SeatIndex>,
+        prices: &Prices,
+    ) -> Vec<SeatLabel> {
+        self.labels(seats).into_iter().map(|label| prices.offered(&self.prices, label)).collect()
+    }
+
+    /// Refuses a showing whose prices do not fit this hall.
+    pub(crate) fn check_prices(&self, field: &str, showing: &Showing) -> Result<(), Refusal> {
+        if showing.prices.is_empty() {
+            return Ok(());
+        }
+        if showing.prices.seat_prices.len() > MAX_SEAT_PRICES {
+            let problem = format!("expected at most {MAX_SEAT_PRICES} seats; use categories for more");
+            return Err(Refusal::invalid(format!("{field}.seat_prices"), problem));
+        }
+        let has_category = |name: &str| self.floor.category(name).is_some();
+        let faults = showing.prices.faults(&self.prices, |seat| self.find(seat).is_some(), has_category);
+        let first = faults.into_iter().next().map(|fault| fault.within(field));
+        first.map_or(Ok(()), |fault| Err(Refusal::invalid(fault.path, fault.problem)))
+    }
 }
 
-impl Opening {
-    /// Its halls.
-    pub fn halls(&self) -> &BTreeMap<PlanName, Arc<Hall>> {
-        &self.halls
-    }
+/// Seats with their labels and prices. The labels are built during serialisation, which keeps that work off the
+/// writer's thread.
+#[derive(Clone)]
+pub struct NamedSeats {
+    pub(super) hall: Option<Arc<Hall>>,
+    pub(super) seats: Vec<SeatIndex>,
+    pub(super) fares: Fares,
+}
 
-    /// The hall of one plan, to exchange it for an equal one before a showing uses it.
-    pub fn hall_mut(&mut self, plan: &PlanName) -> Option<&mut Arc<Hall>> {
-        self.halls.get_mut(plan)
+impl NamedSeats {
+    /// Builds the labels.
+    pub fn places(&self) -> Vec<SeatLabel> {
+        let labels = self.hall.as_ref().map(|hall| hall.labels(self.seats.iter().copied()));
+        self.fares.priced(labels.unwrap_or_default())
     }
+}
 
-    /// Gives it these halls, of the same plans, for its own, which come back.
-    /// Without any it decides nothing.
-    pub fn exchange_halls(&mut self, halls: BTreeMap<PlanName, Arc<Hall>>) -> BTreeMap<PlanName, Arc<Hall>> {
-        for shown in &mut self.showings {
-            // A showing to which nothing happened has its hall's.
-            if let Some(hall) = halls.get(&shown.showing.plan)
-                && !Arc::ptr_eq(&shown.vacancy, &hall.vacancy)
-                && shown.vacancy == hall.vacancy
-            {
-                shown.vacancy = Arc::clone(&hall.vacancy);
-            }
-        }
-        std::mem::replace(&mut self.halls, halls)
+impl fmt::Debug for NamedSeats {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.places().fmt(f)
+    }
+}
+
+impl PartialEq for NamedSeats {
+    fn eq(&self, other: &Self) -> bool {
+        self.places() == other.places()
+    }
+}
+
+impl Serialize for NamedSeats {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.places().serialize(serializer)
     }
 }

@@ -1,170 +1,139 @@
-//! The seats of showings: free, held, booked, blocked.
+//! The inventory: halls, showings and the state of every seat.
 
-pub(crate) mod alternative;
-pub(crate) mod availability;
-pub(crate) mod fares;
-pub(crate) mod hall;
-pub(crate) mod reseating;
-pub(crate) mod seat_rules;
+mod alternative;
+mod availability;
+mod blocking;
+mod fares;
+mod hall;
+mod reseating;
+mod seat_rules;
 
-use std::collections::HashSet;
-use std::fmt;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use hashbrown::HashMap;
-use serde::{Deserialize, Serialize, Serializer};
-use usher_events::event::SeatsUnblocked;
-use usher_events::ids::{Hash, PlanName, SeatId, ShowingId};
-use usher_events::plan::{Names, OpensAt, Plan, SeatLabel, Showing};
-use usher_events::prices::{Fares, Prices};
+use serde::{Deserialize, Serialize};
+use usher_events::event::{PlanAdded, ShowingAdded};
+use usher_events::ids::{PlanName, SeatId, ShowingId};
+use usher_events::plan::{Plan, Showing};
+use usher_events::policy::Policy;
+use usher_events::prices::Fares;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
-use crate::choosing::{Floor, Vacancy};
-use crate::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
+pub use self::alternative::Alternative;
+use self::availability::AvailableShowings;
+pub(crate) use self::blocking::SaleStart;
+pub use self::hall::{Hall, NamedSeats};
+pub(crate) use self::reseating::Reseating;
+use crate::choosing::Vacancy;
+use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::schedule::checks::{check_plan, check_plans, check_showings};
+use crate::{ApplyError, Decision, Refusal, Resource};
 
-/// The seats of a plan; of the drawing only where they stand.
+/// Every seat of every showing is free, held, booked or blocked. All changes go through [`Self::set_seats`], which
+/// keeps the search and availability indexes in step.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Inventory {
+    halls: BTreeMap<PlanName, Arc<Hall>>,
+    showings: Vec<ShowingSeats>,
+    by_id: HashMap<ShowingId, ShowingIndex>,
+    #[serde(skip)]
+    available: AvailableShowings,
+    /// Blocked seats that go on sale at a set time.
+    #[serde(with = "crate::as_pairs")]
+    sold_later: BTreeMap<SaleStart, Vec<SeatIndex>>,
+}
+
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct Hall {
-    /// The plan's digest: equal plans are equal halls.
-    pub(crate) plan: Hash,
-    pub(crate) seats: Vec<SeatId>,
-    index: HashMap<SeatId, u32>,
-    /// Those that are not sold, or not yet.
-    blocked: Vec<u32>,
-    /// Those that are not sold before a time.
-    opens: Vec<(Timestamp, u32)>,
-    names: Names,
-    pub(crate) prices: Prices,
-    pub(crate) floor: Floor,
-    /// What is free of a new showing.
-    pub(crate) vacancy: Arc<Vacancy>,
+struct ShowingSeats {
+    showing: Showing,
+    states: Vec<SeatState>,
+    /// The free seats. Copied on write, because searches for alternatives share it.
+    vacancy: Arc<Vacancy>,
 }
 
-impl Hall {
-    pub(crate) fn new(plan: &Plan) -> Self {
-        let seats: Vec<SeatId> = plan.seating.seats().map(|seat| seat.seat_guid.clone()).collect();
-        let index: HashMap<SeatId, u32> = seats.iter().cloned().zip(0..).collect();
-        let find = |seat: &SeatId| index.get(seat).copied();
-        // They come as a set: in order, the same plan makes the same hall everywhere.
-        let mut blocked: Vec<u32> = plan.details.blocked_at_first().into_iter().filter_map(find).collect();
-        blocked.sort_unstable();
-        let opens = plan.details.opens_at.iter();
-        let opens = opens.filter_map(|(seat, OpensAt(at))| Some((*at, find(seat)?))).collect();
-        let (names, floor) = (Names::of(plan), Floor::new(plan));
-        let vacancy = Arc::new(Vacancy::new(&floor, &blocked));
-        let prices = plan.details.prices();
-        // A plan came as JSON, so that it can be written as such.
-        let text = serde_json::to_vec(plan).unwrap_or_default();
-        let plan = Hash(blake3::hash(&text).into());
-        Self { plan, seats, index, blocked, opens, names, prices, floor, vacancy }
-    }
-
-    /// A showing here, before anything happens.
-    pub(crate) fn showing(&self, showing: &Showing) -> ShowingSeats {
-        let mut states = vec![SeatState::Free; self.seats.len()];
-        for seat in &self.blocked {
-            states[*seat as usize] = SeatState::Blocked;
-        }
-        ShowingSeats { showing: showing.clone(), states, vacancy: Arc::clone(&self.vacancy) }
-    }
-
-    pub(crate) fn find(&self, seat: &SeatId) -> Option<u32> {
-        self.index.get(seat).copied()
-    }
-
-    pub(crate) fn seat(&self, seat: u32) -> SeatId {
-        self.seats[seat as usize].clone()
-    }
-
-    pub(crate) fn ids(&self, seats: &[u32]) -> Vec<SeatId> {
-        seats.iter().map(|seat| self.seat(*seat)).collect()
-    }
-
-    /// What people call some of its seats, with the standard prices that a showing has now.
-    pub(crate) fn offered(&self, seats: impl IntoIterator<Item = u32>, prices: &Prices) -> Vec<SeatLabel> {
-        self.places(seats).into_iter().map(|place| prices.offered(&self.prices, place)).collect()
-    }
-
-    /// What people call some of its seats, with the plan's prices.
-    pub(crate) fn places(&self, seats: impl IntoIterator<Item = u32>) -> Vec<SeatLabel> {
-        seats.into_iter().filter_map(|seat| self.names.place(seat as usize, self.seat(seat))).collect()
+impl ShowingSeats {
+    fn new(showing: &Showing, hall: &Hall) -> Self {
+        Self { showing: showing.clone(), states: hall.initial_states(), vacancy: Arc::clone(&hall.vacancy) }
     }
 }
 
-/// Seats by what people call them. The names are made when they are written: by
-/// whoever answers, and not by a writer, for which everybody waits.
-#[derive(Clone)]
-pub struct NamedSeats {
-    pub(crate) hall: Option<Arc<Hall>>,
-    pub(crate) seats: Vec<u32>,
-    pub(crate) fares: Fares,
-}
-
-impl NamedSeats {
-    /// Each of them.
-    pub fn places(&self) -> Vec<SeatLabel> {
-        let places = self.hall.as_ref().map(|hall| hall.places(self.seats.iter().copied()));
-        self.fares.priced(places.unwrap_or_default())
-    }
-}
-
-impl fmt::Debug for NamedSeats {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.places().fmt(f)
-    }
-}
-
-impl PartialEq for NamedSeats {
-    fn eq(&self, other: &Self) -> bool {
-        self.places() == other.places()
-    }
-}
-
-impl Serialize for NamedSeats {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.places().serialize(serializer)
-    }
-}
-
-/// One showing with the state of each of its seats.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct ShowingSeats {
-    pub(crate) showing: Showing,
-    pub(crate) states: Vec<SeatState>,
-    /// Which of them are free: shared with whoever looks for others instead of
-    /// those that were refused.
-    pub(crate) vacancy: Arc<Vacancy>,
-}
-
-impl Opening {
-    /// A showing's place in the list, by its id.
-    pub(crate) fn find_showing(&self, showing: &ShowingId) -> Option<usize> {
-        self.showing_at.get(showing).copied()
+impl Inventory {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.showings.is_empty()
     }
 
-    pub(crate) fn hall_of(&self, showing: usize) -> Option<&Arc<Hall>> {
-        self.halls.get(&self.showings.get(showing)?.showing.plan)
+    /// The number of seats in all showings.
+    pub(crate) fn seat_count(&self) -> usize {
+        self.showings.iter().map(|seats| seats.states.len()).sum()
     }
 
-    /// The asked seats by index: all exist, none twice.
-    pub(crate) fn known_seats(
+    /// When the last showing starts.
+    pub(crate) fn last_start(&self) -> Option<Timestamp> {
+        self.showings.iter().map(|seats| seats.showing.starts_at).max()
+    }
+
+    pub(crate) fn find(&self, showing: &ShowingId) -> Option<ShowingIndex> {
+        self.by_id.get(showing).copied()
+    }
+
+    pub(crate) fn require(&self, showing: &ShowingId) -> Result<ShowingIndex, Refusal> {
+        self.find(showing).ok_or_else(|| Refusal::UnknownShowing { showing: showing.clone() })
+    }
+
+    fn seats(&self, at: ShowingIndex) -> &ShowingSeats {
+        &self.showings[at.position()]
+    }
+
+    pub(crate) fn showing(&self, at: ShowingIndex) -> &Showing {
+        &self.seats(at).showing
+    }
+
+    pub(crate) fn showing_id(&self, at: ShowingIndex) -> ShowingId {
+        self.showing(at).showing.clone()
+    }
+
+    /// `None` only while [`Self::exchange_halls`] has taken the halls away.
+    pub(crate) fn hall_of(&self, at: ShowingIndex) -> Option<&Arc<Hall>> {
+        self.halls.get(&self.showing(at).plan)
+    }
+
+    pub(crate) fn seat_ids(&self, at: ShowingIndex, seats: &[SeatIndex]) -> Vec<SeatId> {
+        self.hall_of(at).map(|hall| hall.ids(seats)).unwrap_or_default()
+    }
+
+    pub(crate) fn named_seats(&self, at: ShowingIndex, seats: &[SeatIndex], fares: &Fares) -> NamedSeats {
+        NamedSeats { hall: self.hall_of(at).cloned(), seats: seats.to_vec(), fares: fares.clone() }
+    }
+
+    pub(crate) fn is_free(&self, at: ShowingIndex, seat: SeatIndex) -> bool {
+        self.seats(at).states.get(seat.position()) == Some(&SeatState::Free)
+    }
+
+    pub(crate) fn has_held_seats(&self, at: ShowingIndex) -> bool {
+        self.seats(at).states.contains(&SeatState::Held)
+    }
+
+    fn require_hall(&self, showing: &ShowingId) -> Result<(ShowingIndex, &Hall), Refusal> {
+        let found = self.find(showing).and_then(|at| Some((at, &**self.hall_of(at)?)));
+        found.ok_or_else(|| Refusal::UnknownShowing { showing: showing.clone() })
+    }
+
+    /// Resolves the seats of a command. Refuses unknown and duplicate ones.
+    pub(crate) fn require_seats(
         &self,
         showing: &ShowingId,
         seats: &[SeatId],
-    ) -> Result<(usize, Vec<u32>), Refusal> {
-        let unknown = || Refusal::UnknownShowing { showing: showing.clone() };
-        let at = self.find_showing(showing).ok_or_else(unknown)?;
-        let hall = self.hall_of(at).ok_or_else(unknown)?;
+    ) -> Result<(ShowingIndex, Vec<SeatIndex>), Refusal> {
+        let (at, hall) = self.require_hall(showing)?;
         let mut found = Vec::with_capacity(seats.len());
         let mut missing = Vec::new();
         for (i, seat) in seats.iter().enumerate() {
             match hall.find(seat) {
                 Some(index) if found.contains(&index) => {
-                    return Err(Refusal::invalid(
-                        format!("seats[{i}]"),
-                        format!("seat `{seat}` is requested twice"),
-                    ));
+                    let problem = format!("seat `{seat}` is requested twice");
+                    return Err(Refusal::invalid(format!("seats[{i}]"), problem));
                 }
                 Some(index) => found.push(index),
                 None => missing.push(seat.clone()),
@@ -177,39 +146,76 @@ impl Opening {
         }
     }
 
-    /// Whether nobody has any of the seats.
-    pub(crate) fn all_free(&self, showing: usize, seats: &[u32]) -> bool {
-        let is_free =
-            |shown: &ShowingSeats| seats.iter().all(|seat| shown.states[*seat as usize] == SeatState::Free);
-        self.showings.get(showing).is_some_and(is_free)
+    pub(crate) fn add_plan(&self, now: Timestamp, name: &PlanName, plan: &Plan) -> Result<Decision, Refusal> {
+        if self.halls.contains_key(name) {
+            return Err(Refusal::IdReused);
+        }
+        check_plan(plan, "seating.", "details")?;
+        let seats: usize = self.halls.values().map(|hall| hall.seats.len()).sum();
+        check_plans("plan", self.halls.len() + 1, seats + plan.seating.seats().count())?;
+        Ok(Decision::Accepted(PlanAdded { at: now, name: name.clone(), plan: plan.clone() }.into()))
     }
 
-    /// When the next seats are sold that are not yet.
-    pub(crate) fn seats_due(&self) -> Option<Timestamp> {
-        self.next_seats().map(|((time, _), _)| *time)
+    /// Adds a valid showing with a new id.
+    pub(crate) fn add_showing(&self, now: Timestamp, showing: &Showing) -> Result<Decision, Refusal> {
+        let hall = self.halls.get(&showing.plan).ok_or(Refusal::UnknownPlan)?;
+        check_showings("showing", self.showings.len() + 1, self.seat_count() + hall.seats.len())?;
+        hall.check_prices("prices", showing)?;
+        Ok(Decision::Accepted(ShowingAdded { at: now, showing: showing.clone() }.into()))
     }
 
-    /// The seats of one showing whose time has come.
-    pub(crate) fn open_seats(&self, now: Timestamp) -> Result<Decision, Refusal> {
-        let due = self.next_seats().filter(|((time, _), _)| *time <= now);
-        let ((_, showing), seats) = due.ok_or(Refusal::NotDue)?;
-        let shown = self.showings.get(*showing as usize).ok_or(Refusal::NotDue)?;
-        let hall = self.hall_of(*showing as usize).ok_or(Refusal::NotDue)?;
-        let seats = as_many_as_fit(seats.iter().copied(), |_| 1);
-        let (showing, seats) = (shown.showing.showing.clone(), hall.ids(&seats));
-        Ok(Decision::Accepted(SeatsUnblocked { at: now, showing, seats, by_hand: false }.into()))
+    pub(crate) fn plan_resource(&self, plan: &PlanName) -> Option<Resource> {
+        Some(Resource::Plan { seats: self.halls.get(plan)?.seats.len(), plan: plan.clone() })
+    }
+
+    pub(crate) fn showing_resource(&self, showing: &ShowingId) -> Option<Resource> {
+        let ShowingSeats { showing, states, .. } = self.seats(self.find(showing)?);
+        Some(Resource::Showing {
+            shown: Box::new(showing.into()),
+            plan: showing.plan.clone(),
+            seats: states.len(),
+        })
+    }
+
+    // --- sharing halls between openings -----------------------------------
+
+    pub(crate) fn halls(&self) -> &BTreeMap<PlanName, Arc<Hall>> {
+        &self.halls
+    }
+
+    pub(crate) fn hall_mut(&mut self, plan: &PlanName) -> Option<&mut Arc<Hall>> {
+        self.halls.get_mut(plan)
+    }
+
+    pub(crate) fn exchange_halls(
+        &mut self,
+        halls: BTreeMap<PlanName, Arc<Hall>>,
+    ) -> BTreeMap<PlanName, Arc<Hall>> {
+        for seats in &mut self.showings {
+            // An untouched showing shares its hall's vacancy.
+            if let Some(hall) = halls.get(&seats.showing.plan)
+                && !Arc::ptr_eq(&seats.vacancy, &hall.vacancy)
+                && seats.vacancy == hall.vacancy
+            {
+                seats.vacancy = Arc::clone(&hall.vacancy);
+            }
+        }
+        std::mem::replace(&mut self.halls, halls)
     }
 
     // --- fold -------------------------------------------------------------
 
-    /// The seats that an event lists, by index. What new commands may not ask is
-    /// no business of what happened.
-    pub(crate) fn find_seats(
+    fn known(&self, showing: &ShowingId) -> Result<ShowingIndex, ApplyError> {
+        self.find(showing).ok_or_else(|| ApplyError::Showing(showing.clone()))
+    }
+
+    /// Resolves the seats of an event. The rules for new commands do not apply to what has already happened.
+    pub(crate) fn known_seats(
         &self,
         showing: &ShowingId,
         seats: &[SeatId],
-    ) -> Result<(usize, Vec<u32>), ApplyError> {
-        let at = self.find_showing(showing).ok_or_else(|| ApplyError::Showing(showing.clone()))?;
+    ) -> Result<(ShowingIndex, Vec<SeatIndex>), ApplyError> {
+        let at = self.known(showing)?;
         let hall = self.hall_of(at).ok_or_else(|| ApplyError::Showing(showing.clone()))?;
         let find = |seat| hall.find(seat).ok_or_else(|| ApplyError::Seat(showing.clone(), seat.clone()));
         Ok((at, seats.iter().map(find).collect::<Result<_, _>>()?))
@@ -219,49 +225,37 @@ impl Opening {
         self.halls.insert(name.clone(), Arc::new(Hall::new(plan)));
     }
 
-    pub(crate) fn showing_added(&mut self, showing: &Showing) -> Result<(), ApplyError> {
+    pub(crate) fn showing_added(&mut self, showing: &Showing, policy: &Policy) -> Result<(), ApplyError> {
         let hall = self.halls.get(&showing.plan).ok_or_else(|| ApplyError::Plan(showing.plan.clone()))?;
-        let (hall, at) = (Arc::clone(hall), self.showings.len());
-        self.sell_later(at, &hall, |_| true);
-        self.showing_at.insert(showing.showing.clone(), at);
-        self.showings.push(hall.showing(showing));
-        self.restock(at);
+        let (hall, at) = (Arc::clone(hall), ShowingIndex::new(self.showings.len()));
+        self.schedule_sales(at, &hall, |_| true);
+        self.by_id.insert(showing.showing.clone(), at);
+        self.showings.push(ShowingSeats::new(showing, &hall));
+        self.update_availability(at, policy);
         Ok(())
     }
 
-    /// Notes when the new seats of a showing go on sale that its hall sells later.
-    pub(crate) fn sell_later(&mut self, showing: usize, hall: &Hall, is_new: impl Fn(u32) -> bool) {
-        let showing = u32::try_from(showing).unwrap_or(u32::MAX);
-        for (time, seat) in hall.opens.iter().filter(|(_, seat)| is_new(*seat)) {
-            self.opening_seats.entry((*time, showing)).or_default().push(*seat);
-        }
+    /// Returns the showing's index if this change cancels it.
+    pub(crate) fn showing_changed(&mut self, showing: &Showing) -> Result<Option<ShowingIndex>, ApplyError> {
+        let at = self.known(&showing.showing)?;
+        let before = std::mem::replace(&mut self.showings[at.position()].showing, showing.clone());
+        self.invalidate_availability();
+        Ok((showing.cancelled && !before.cancelled).then_some(at))
     }
 
-    pub(crate) fn set_seats(&mut self, showing: usize, seats: &[u32], state: SeatState) {
-        let Some(shown) = self.showings.get_mut(showing) else { return };
-        let Some(hall) = self.halls.get(&shown.showing.plan) else { return };
-        for seat in seats {
-            shown.states[*seat as usize] = state;
-        }
-        Vacancy::set(&mut shown.vacancy, &hall.floor, seats, state == SeatState::Free);
-        self.restock(showing);
-    }
-
-    pub(crate) fn seats_blocked(
+    pub(crate) fn set_seats(
         &mut self,
-        showing: &ShowingId,
-        seats: &[SeatId],
-        blocked: bool,
-    ) -> Result<(), ApplyError> {
-        let (at, seats) = self.find_seats(showing, seats)?;
-        self.set_seats(at, &seats, if blocked { SeatState::Blocked } else { SeatState::Free });
-        let seats: HashSet<u32> = seats.into_iter().collect();
-        self.opening_seats.retain(|(_, of), waiting| {
-            if *of as usize == at {
-                waiting.retain(|seat| !seats.contains(seat));
-            }
-            !waiting.is_empty()
-        });
-        Ok(())
+        at: ShowingIndex,
+        seats: &[SeatIndex],
+        state: SeatState,
+        policy: &Policy,
+    ) {
+        let ShowingSeats { showing, states, vacancy } = &mut self.showings[at.position()];
+        let Some(hall) = self.halls.get(&showing.plan) else { return };
+        for seat in seats {
+            states[seat.position()] = state;
+        }
+        Vacancy::set(vacancy, &hall.floor, seats, state == SeatState::Free);
+        self.update_availability(at, policy);
     }
 }

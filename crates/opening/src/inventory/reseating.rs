@@ -1,84 +1,97 @@
-//! A showing gets another plan: any while nothing is sold, and later one with more seats.
+//! Moving a showing to another hall: to any while nothing is sold, and later only to one that adds seats.
 
 use std::collections::HashSet;
 use std::sync::Arc;
 
 use usher_events::event::HallChanged;
-use usher_events::plan::Showing;
+use usher_events::plan::{SeatLabel, Showing};
+use usher_events::policy::Policy;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
-use crate::inventory::fares::check_prices;
-use crate::schedule::check_showings;
-use crate::{ApplyError, Decision, Opening, Refusal};
+use super::{Hall, Inventory, ShowingSeats};
+use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::schedule::checks::check_showings;
+use crate::{ApplyError, Decision, Refusal};
 
-impl Opening {
-    /// Whether no seat of a showing was ever booked, and none is held.
-    pub(crate) fn is_unsold(&self, at: usize) -> bool {
-        !self.showings[at].states.contains(&SeatState::Held)
-            && self.bookings.values().all(|booking| booking.showing as usize != at)
+/// Maps a showing's seat indexes from its old hall to its new one. Every part that stores them must apply it.
+pub(crate) struct Reseating {
+    showing: ShowingIndex,
+    old_hall: Arc<Hall>,
+    /// Whether the showing starts afresh, and keeps no seat.
+    is_fresh: bool,
+    /// The new index of each old seat.
+    new_indexes: Vec<Option<SeatIndex>>,
+}
+
+impl Reseating {
+    /// Updates `seats` if they are in the showing that moved. Seats that it no longer has are dropped.
+    pub(crate) fn apply(&self, showing: ShowingIndex, seats: &mut Vec<SeatIndex>) {
+        if showing == self.showing {
+            *seats = seats.iter().filter_map(|seat| self.new_indexes[seat.position()]).collect();
+        }
     }
 
-    /// Makes `showing` of the one at this place of the list. Tickets name seats and what they
-    /// cost, so once there are any, no seat may go, or get another name or price.
+    /// The labels of `seats` in the old hall, if [`Self::apply`] is going to drop them.
+    pub(crate) fn dropped(&self, showing: ShowingIndex, seats: &[SeatIndex]) -> Option<Vec<SeatLabel>> {
+        let drops = self.is_fresh && showing == self.showing && !seats.is_empty();
+        drops.then(|| self.old_hall.labels(seats.iter().copied()))
+    }
+}
+
+impl Inventory {
+    /// Replaces the showing at `at` with `showing`. Admission tickets state seats and prices, so unless the showing
+    /// is unsold, every seat must keep its name and price.
     pub(crate) fn change_hall(
         &self,
         now: Timestamp,
-        at: usize,
+        at: ShowingIndex,
         mut showing: Showing,
+        is_unsold: bool,
     ) -> Result<Decision, Refusal> {
         let (old, new) = self.hall_of(at).zip(self.halls.get(&showing.plan)).ok_or(Refusal::UnknownPlan)?;
         if showing.cancelled {
             return Err(Refusal::invalid("plan", "the hall of a cancelled showing cannot be changed"));
         }
-        let seats: usize = self.showings.iter().map(|shown| shown.states.len()).sum();
-        check_showings("plan", self.showings.len(), seats - old.seats.len() + new.seats.len())?;
-        check_prices("prices", &showing, new)?;
-        let fresh = self.is_unsold(at);
-        if fresh {
+        check_showings("plan", self.showings.len(), self.seat_count() - old.seats.len() + new.seats.len())?;
+        new.check_prices("prices", &showing)?;
+        let differs = |at, seat| old.labels([SeatIndex::new(at)]) != new.labels(new.find(seat));
+        if is_unsold {
             showing.released.clear();
-        } else if let Some((_, seat)) =
-            (0..).zip(&old.seats).find(|(index, seat)| old.places([*index]) != new.places(new.find(seat)))
-        {
+        } else if let Some((_, seat)) = old.seats.iter().enumerate().find(|(at, seat)| differs(*at, seat)) {
             return Err(Refusal::HallInUse { showing: showing.showing, seat: seat.clone() });
         }
-        Ok(Decision::Accepted(HallChanged { at: now, showing, fresh }.into()))
+        Ok(Decision::Accepted(HallChanged { at: now, showing, fresh: is_unsold }.into()))
     }
 
     // --- fold -------------------------------------------------------------
 
-    pub(crate) fn hall_changed(&mut self, event: &HallChanged) -> Result<(), ApplyError> {
-        let (name, plan) = (&event.showing.showing, &event.showing.plan);
-        let at = self.find_showing(name).ok_or_else(|| ApplyError::Showing(name.clone()))?;
+    pub(crate) fn hall_changed(
+        &mut self,
+        event: &HallChanged,
+        policy: &Policy,
+    ) -> Result<Reseating, ApplyError> {
+        let (at, plan) = (self.known(&event.showing.showing)?, &event.showing.plan);
         let halls = self.hall_of(at).cloned().zip(self.halls.get(plan).map(Arc::clone));
-        let (old, new) = halls.ok_or_else(|| ApplyError::Plan(plan.clone()))?;
-        // Where each of the old seats is now.
-        let moved: Vec<Option<u32>> =
-            old.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();
+        let (old_hall, new) = halls.ok_or_else(|| ApplyError::Plan(plan.clone()))?;
+        let new_indexes = old_hall.seats.iter().map(|seat| new.find(seat).filter(|_| !event.fresh)).collect();
+        let reseating = Reseating { showing: at, old_hall, is_fresh: event.fresh, new_indexes };
 
-        self.stock.reset();
-        let before = std::mem::replace(&mut self.showings[at], new.showing(&event.showing));
+        self.invalidate_availability();
+        let before =
+            std::mem::replace(&mut self.showings[at.position()], ShowingSeats::new(&event.showing, &new));
         for state in SeatState::ALL {
-            let were = before.states.iter().zip(&moved).filter(|(was, _)| **was == state);
-            self.set_seats(at, &were.filter_map(|(_, seat)| *seat).collect::<Vec<_>>(), state);
+            let seats = before.states.iter().zip(&reseating.new_indexes).filter(|(was, _)| **was == state);
+            self.set_seats(at, &seats.filter_map(|(_, seat)| *seat).collect::<Vec<_>>(), state, policy);
         }
-        self.house_seats_released(&event.showing)?;
+        self.set_released(&event.showing, policy)?;
 
-        let leaving = self.holds.values_mut().filter(|hold| event.fresh && hold.showing as usize == at);
-        for hold in leaving.filter(|hold| !hold.seats.is_empty()) {
-            hold.former_places = old.places(hold.seats.iter().copied()).into();
-        }
-        let holds = self.holds.values_mut().map(|hold| (hold.showing, &mut hold.seats));
-        let bookings = self.bookings.values_mut().map(|booking| (booking.showing, &mut booking.seats));
-        let sold_later = self.opening_seats.iter_mut().map(|((_, showing), seats)| (*showing, seats));
-        for (_, seats) in
-            holds.chain(bookings).chain(sold_later).filter(|(showing, _)| *showing as usize == at)
-        {
-            *seats = seats.iter().filter_map(|seat| moved[*seat as usize]).collect();
-        }
-        self.opening_seats.retain(|_, seats| !seats.is_empty());
-        let stayed: HashSet<u32> = moved.into_iter().flatten().collect();
-        self.sell_later(at, &new, |seat| !stayed.contains(&seat));
-        Ok(())
+        self.sold_later.retain(|(_, showing), seats| {
+            reseating.apply(*showing, seats);
+            !seats.is_empty()
+        });
+        let stayed: HashSet<SeatIndex> = reseating.new_indexes.iter().flatten().copied().collect();
+        self.schedule_sales(at, &new, |seat| !stayed.contains(&seat));
+        Ok(reseating)
     }
 }

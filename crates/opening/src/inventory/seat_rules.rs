@@ -1,100 +1,134 @@
-//! Whether seats may be held: free, for who asks, by the rules about seats,
-//! and what else there is when they may not.
+//! Which seats may be held: those that are on sale, free and allowed by the seating rules.
 
 use std::sync::Arc;
 
-use usher_events::ids::Ticket;
+use usher_events::ids::{ShowingId, Ticket};
+use usher_events::policy::Policy;
 use usher_events::states::SeatState;
 use usher_events::time::Timestamp;
 
-use crate::choosing::{FreeSeats, PlaceRule, PlaceRules, Vacancy};
-use crate::inventory::alternative::Search;
-use crate::inventory::{Hall, ShowingSeats};
-use crate::{Alternative, KeptSeat, Opening, Refusal, SeatConflict, SeatProblem};
+use super::alternative::Search;
+use super::{Hall, Inventory, ShowingSeats};
+use crate::choosing::{Best, FreeSeats, PlaceRule, PlaceRules, Relax, Vacancy};
+use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::{Alternative, KeptSeat, Refusal, SeatConflict, SeatProblem};
 
-impl Opening {
-    /// All of `seats` may be held together. Otherwise each that cannot is named
-    /// with its reason, or with the rule that is against it; and the nearest
-    /// seats that may be held instead. The asker's `own` seats count as free.
-    pub(crate) fn check_places(
+impl Inventory {
+    /// The seating rules that apply to `ticket` at `now`.
+    pub(crate) fn rules_for(
         &self,
-        now: Timestamp,
+        at: ShowingIndex,
         ticket: Ticket,
-        showing: usize,
-        own: &[u32],
-        seats: &[u32],
-        wheelchair: bool,
-    ) -> Result<(), Refusal> {
-        let (Some(shown), Some(hall)) = (self.showings.get(showing), self.hall_of(showing)) else {
-            return Ok(());
-        };
-        let floor = &hall.floor;
-        let rules = self.place_rules(now, ticket, shown);
-        let not_for_you = rules.not_for_you(floor, &shown.vacancy, seats, wheelchair);
-        let conflicts = conflicts(hall, &shown.states, own, seats, &not_for_you);
-        let wheelchair = wheelchair && seats.iter().any(|seat| floor.is_special(*seat as usize));
-        let id = || shown.showing.showing.clone();
-        let alternative = || {
-            let (hall, vacancy) = (Arc::clone(hall), Arc::clone(&shown.vacancy));
-            let (own, seats, prices) = (own.to_vec(), seats.to_vec(), shown.showing.prices.clone());
-            Alternative::Unsought(Search { hall, vacancy, prices, own, rules, wheelchair, seats }.into())
-        };
-        if conflicts.iter().any(|conflict| conflict.why != SeatProblem::NotForYou) {
-            return Err(Refusal::SeatsTaken { showing: id(), conflicts, alternative: alternative() });
+        now: Timestamp,
+        policy: &Policy,
+    ) -> PlaceRules {
+        match ticket {
+            Ticket::HOUSE => PlaceRules::of_the_house(),
+            _ => PlaceRules::in_force(policy, self.showing(at), now),
         }
-        let against: Vec<(u32, PlaceRule)> = match not_for_you.is_empty() {
-            true if rules.no_single_seat => {
-                let mut vacancy = Arc::clone(&shown.vacancy);
-                Vacancy::set(&mut vacancy, floor, own, true);
-                let free = FreeSeats { floor, rules, vacancy: &vacancy, wheelchair };
-                free.singles_left(seats).iter().map(|seat| (*seat, PlaceRule::NoSingleSeat)).collect()
-            }
-            _ => not_for_you,
-        };
-        let Some((_, rule)) = against.first().copied() else { return Ok(()) };
-        let kept = |(seat, rule): &(u32, PlaceRule)| KeptSeat { seat: hall.seat(*seat), rule: *rule };
-        let seats = against.iter().map(kept).collect();
-        Err(Refusal::PlaceRule { showing: id(), rule, seats, alternative: alternative() })
     }
 
-    /// A showing is sold until the policy says, or until it is called off. The house gives
-    /// seats away later, too.
-    pub(crate) fn check_sold(&self, now: Timestamp, ticket: &Ticket, showing: usize) -> Result<(), Refusal> {
-        let Some(ShowingSeats { showing, .. }) = self.showings.get(showing) else { return Ok(()) };
-        let until = self.policy.sold_until(showing.starts_at);
-        if !showing.cancelled && (now < until || *ticket == Ticket::HOUSE) {
+    /// Refuses if the showing is cancelled, or the policy has ended its sale. The house may hold seats after the sale.
+    pub(crate) fn check_on_sale(
+        &self,
+        at: ShowingIndex,
+        ticket: Ticket,
+        now: Timestamp,
+        policy: &Policy,
+    ) -> Result<(), Refusal> {
+        let showing = self.showing(at);
+        let until = policy.sold_until(showing.starts_at);
+        if !showing.cancelled && (now < until || ticket == Ticket::HOUSE) {
             return Ok(());
         }
         Err(Refusal::SaleOver { showing: showing.showing.clone(), until: until.min(now) })
     }
 
-    /// The rules about seats for who asks `now`.
-    pub(crate) fn place_rules(&self, now: Timestamp, ticket: Ticket, shown: &ShowingSeats) -> PlaceRules {
-        match ticket {
-            Ticket::HOUSE => PlaceRules::of_the_house(),
-            _ => PlaceRules::in_force(&self.policy, &shown.showing, now),
+    /// Refuses unless all of `seats` may be held together. The requester's `own` seats count as free. A refusal
+    /// lists each offending seat with its reason or rule, and can search for the nearest alternative.
+    pub(crate) fn check_seats(
+        &self,
+        at: ShowingIndex,
+        rules: PlaceRules,
+        own: &[SeatIndex],
+        seats: &[SeatIndex],
+        wheelchair: bool,
+    ) -> Result<(), Refusal> {
+        let Some(hall) = self.hall_of(at) else { return Ok(()) };
+        let (ShowingSeats { showing, states, vacancy }, floor) = (self.seats(at), &hall.floor);
+        let reserved = rules.not_for_you(floor, vacancy, seats, wheelchair);
+        let conflicts = conflicts(hall, states, own, seats, &reserved);
+        let wheelchair = wheelchair && seats.iter().any(|seat| floor.is_special(seat.position()));
+        let id = || showing.showing.clone();
+        let alternative = || {
+            let (hall, vacancy) = (Arc::clone(hall), Arc::clone(vacancy));
+            let (own, seats, prices) = (own.to_vec(), seats.to_vec(), showing.prices.clone());
+            Alternative::Unsought(Search { hall, vacancy, prices, own, rules, wheelchair, seats }.into())
+        };
+        if conflicts.iter().any(|conflict| conflict.why != SeatProblem::NotForYou) {
+            return Err(Refusal::SeatsTaken { showing: id(), conflicts, alternative: alternative() });
+        }
+        let violations: Vec<(SeatIndex, PlaceRule)> = if reserved.is_empty() && rules.no_single_seat {
+            let mut vacancy = Arc::clone(vacancy);
+            Vacancy::set(&mut vacancy, floor, own, true);
+            let free = FreeSeats { floor, rules, vacancy: &vacancy, wheelchair };
+            free.singles_left(seats).into_iter().map(|seat| (seat.into(), PlaceRule::NoSingleSeat)).collect()
+        } else {
+            reserved
+        };
+        let Some((_, rule)) = violations.first().copied() else { return Ok(()) };
+        let seats = violations.iter().map(|&(seat, rule)| KeptSeat { seat: hall.id(seat), rule }).collect();
+        Err(Refusal::PlaceRule { showing: id(), rule, seats, alternative: alternative() })
+    }
+
+    /// Chooses the best free seats. If none match, the refusal says what the request would have to relax.
+    pub(crate) fn choose_best(
+        &self,
+        showing: &ShowingId,
+        best: &Best,
+        ticket: Ticket,
+        now: Timestamp,
+        policy: &Policy,
+    ) -> Result<(ShowingIndex, Vec<SeatIndex>), Refusal> {
+        let (at, hall) = self.require_hall(showing)?;
+        let category = best.category.as_ref().map(|name| {
+            let unknown = || Refusal::invalid("best.category", format!("unknown category `{name}`"));
+            hall.floor.category(name).ok_or_else(unknown)
+        });
+        let (count, category) = (best.count as usize, category.transpose()?);
+        self.check_on_sale(at, ticket, now, policy)?;
+        let (rules, vacancy) = (self.rules_for(at, ticket, now, policy), &*self.seats(at).vacancy);
+        let free = FreeSeats { floor: &hall.floor, rules, vacancy, wheelchair: best.wheelchair };
+        match free.best(count, category, best.relax) {
+            Some(choice) => Ok((at, choice.into_seats())),
+            None => Err(Refusal::NoSuchChoice {
+                showing: showing.clone(),
+                count: best.count,
+                free: free.count(category),
+                would_do: if best.relax == Relax::Split { None } else { free.would_do(count, category) },
+            }),
         }
     }
 }
 
-/// Which of the seats cannot be held, and why.
+/// The seats that cannot be held, with the reason for each.
 fn conflicts(
     hall: &Hall,
     states: &[SeatState],
-    own: &[u32],
-    seats: &[u32],
-    not_for_you: &[(u32, PlaceRule)],
+    own: &[SeatIndex],
+    seats: &[SeatIndex],
+    reserved: &[(SeatIndex, PlaceRule)],
 ) -> Vec<SeatConflict> {
-    let is_for_others = |seat: u32| not_for_you.iter().any(|(other, _)| *other == seat);
-    let problem = |seat: u32| match states[seat as usize] {
+    let is_reserved = |seat: SeatIndex| reserved.iter().any(|(other, _)| *other == seat);
+    let problem = |seat: SeatIndex| match states[seat.position()] {
         state if state == SeatState::Free || own.contains(&seat) => {
-            is_for_others(seat).then_some(SeatProblem::NotForYou)
+            is_reserved(seat).then_some(SeatProblem::NotForYou)
         }
         SeatState::Free => None,
         SeatState::Held => Some(SeatProblem::Held),
         SeatState::Booked => Some(SeatProblem::Booked),
         SeatState::Blocked => Some(SeatProblem::Blocked),
     };
-    let conflict = |seat: &u32| problem(*seat).map(|why| SeatConflict { seat: hall.seat(*seat), why });
+    let conflict = |seat: &SeatIndex| problem(*seat).map(|why| SeatConflict { seat: hall.id(*seat), why });
     seats.iter().filter_map(conflict).collect()
 }

@@ -1,8 +1,9 @@
-//! Who gets in line, and who of them is there.
+//! Joining the queue, and presence in it.
 
+mod claims;
 pub mod presence;
-pub(crate) mod removal;
-pub(crate) mod subjects;
+mod removal;
+mod subjects;
 
 use usher_events::event::{
     TicketState, VisitorJoined, VisitorWaitlisted, VisitorsReturned, VisitorsWentAway,
@@ -12,6 +13,7 @@ use usher_events::policy::MAX_TICKETS_EVER;
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
+pub(crate) use self::subjects::{Person, Subjects};
 use crate::{Decision, Opening, Refusal, Resource};
 
 /// What is known about a join besides its ticket.
@@ -43,7 +45,7 @@ impl Joiner {
 }
 
 impl Opening {
-    /// Says that the ticket is there, or what became of it.
+    /// Refuses a ticket that is unknown or in a final state.
     pub(crate) fn ask_ticket(&self, ticket: &Ticket) -> Result<Decision, Refusal> {
         match self.queue.require(ticket)?.state {
             state if state.is_final() => Err(Refusal::Gone { state }),
@@ -51,8 +53,8 @@ impl Opening {
         }
     }
 
-    /// Gets in line: into the lobby before the opening, then behind all
-    /// others; or at once into the place that the same person has.
+    /// Joins the lobby, or the back of the queue once the lobby has closed. A person who already has a place
+    /// takes it over instead.
     pub(crate) fn join(&self, now: Timestamp, ticket: Ticket, joiner: &Joiner) -> Result<Decision, Refusal> {
         if ticket == Ticket::HOUSE {
             return Err(Refusal::invalid("ticket", "this ticket is reserved"));
@@ -60,19 +62,17 @@ impl Opening {
         if self.queue.get(&ticket).is_some() {
             return Ok(Decision::Repeated);
         }
-        if self.state == OpeningState::Closed {
-            return Err(Refusal::WrongState { state: self.state });
-        }
+        self.lifecycle.check_not_closed()?;
         if self.queue.len() >= MAX_TICKETS_EVER as usize {
             return Err(Refusal::Full { max_tickets: MAX_TICKETS_EVER });
         }
-        let Pseudonyms { subject, source } = self.recorded(joiner)?;
+        let Pseudonyms { subject, source } = self.recorded_pseudonyms(joiner)?;
         if let Some(subject) = subject
-            && let Some(moved) = self.taken_over(now, subject, ticket)?
+            && let Some(moved) = self.transfer(now, subject, ticket)?
         {
             return Ok(Decision::Accepted(moved.into()));
         }
-        let number = match self.state {
+        let number = match self.state() {
             OpeningState::Scheduled => None,
             OpeningState::Drawing | OpeningState::Open | OpeningState::Paused => {
                 Some(self.queue.next_number())
@@ -81,8 +81,7 @@ impl Opening {
         };
         self.check_group(joiner)?;
         if let (None, Some(source)) = (subject, &source) {
-            let lobby_closes_at = (self.state == OpeningState::Scheduled).then_some(self.opens_at);
-            self.queue.sources().check_limit(source, &self.policy, lobby_closes_at)?;
+            self.queue.sources().check_limit(source, &self.policy, self.lifecycle.lobby_closes_at())?;
         }
         if self.queue.there() >= self.policy.max_tickets as usize {
             return Err(Refusal::Full { max_tickets: self.policy.max_tickets });
@@ -97,7 +96,7 @@ impl Opening {
         let refused = |reason| Err(Refusal::NoWaitlist { reason });
         match self.queue.entry(at).state {
             state if state.is_final() => Err(Refusal::Gone { state }),
-            _ if self.state == OpeningState::Closed => Err(Refusal::WrongState { state: self.state }),
+            _ if self.lifecycle.is_closed() => Err(Refusal::WrongState { state: self.state() }),
             _ if self.queue.is_waitlisted_at(at) => Ok(Decision::Repeated),
             _ if self.policy.waitlist_enter_within_s.is_none() => refused("off"),
             TicketState::Waiting if self.seats_for(1, now) > 0 => refused("seats-left"),
@@ -106,29 +105,33 @@ impl Opening {
         }
     }
 
-    /// Those of `indexes` who wait and are present are away now.
+    /// Marks the waiting tickets among `indexes` as away.
     pub(crate) fn go_away(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
         let waits = |state| matches!(state, TicketState::Lobby | TicketState::Waiting);
-        let tickets = self.those_of(indexes, waits)?;
+        let tickets = self.presence_changes(indexes, waits)?;
         Ok(Decision::Accepted(VisitorsWentAway { at: now, tickets }.into()))
     }
 
-    /// Those of `indexes` who were away are back in their old places.
+    /// Returns the away tickets among `indexes` to their places.
     pub(crate) fn come_back(&self, now: Timestamp, indexes: &[u32]) -> Result<Decision, Refusal> {
-        let tickets = self.those_of(indexes, |state| state == TicketState::Away)?;
+        let tickets = self.presence_changes(indexes, |state| state == TicketState::Away)?;
         Ok(Decision::Accepted(VisitorsReturned { at: now, tickets }.into()))
     }
 
     pub(crate) fn source_report(&self) -> Resource {
-        let holds = self.ending_holds.iter().filter_map(|(_, id)| self.holds.get(id));
-        let holds = holds.filter_map(|hold| Some((self.queue.find(&hold.ticket)?, hold.seats.len())));
+        let holds = self.holds.live().map(|(_, hold)| hold);
+        let holds = holds.filter_map(|hold| Some((self.queue.find(&hold.ticket())?, hold.seats().len())));
         Resource::Sources { tickets: self.queue.there(), sources: self.queue.sources().report(holds) }
     }
 
-    fn those_of(&self, indexes: &[u32], are: impl Fn(TicketState) -> bool) -> Result<Vec<Ticket>, Refusal> {
-        let tickets = self.queue.watched(indexes, are);
+    fn presence_changes(
+        &self,
+        indexes: &[u32],
+        matches: impl Fn(TicketState) -> bool,
+    ) -> Result<Vec<Ticket>, Refusal> {
+        let tickets = self.queue.watched(indexes, matches);
         // Presence ends with the opening.
-        let nothing = tickets.is_empty() || self.state == OpeningState::Closed;
+        let nothing = tickets.is_empty() || self.lifecycle.is_closed();
         if nothing { Err(Refusal::NotDue) } else { Ok(tickets) }
     }
 }

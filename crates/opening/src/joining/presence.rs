@@ -2,7 +2,6 @@
 
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
-use usher_events::states::OpeningState;
 
 use crate::Opening;
 #[allow(deprecated)]
@@ -47,8 +46,8 @@ impl Opening {
     pub fn presence_rules(&self) -> Rules {
         Rules {
             away_after_s: self.policy.away_after_s,
-            serving_number: self.serving_number,
-            over: self.state == OpeningState::Closed,
+            serving_number: self.admissions.serving_number(),
+            over: self.lifecycle.is_closed(),
         }
     }
 }

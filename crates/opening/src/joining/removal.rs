@@ -4,8 +4,8 @@ use usher_events::event::{EndedVisit, TicketState, TicketsRemoved};
 use usher_events::ids::{Source, Ticket};
 use usher_events::time::Timestamp;
 
-use crate::admission::seat_window::members;
-use crate::schedule::check_text;
+use crate::admission::members;
+use crate::schedule::checks::check_text;
 use crate::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
 
 impl Opening {
@@ -52,8 +52,9 @@ impl Opening {
 
     fn removed_visit(&self, ticket: Ticket) -> EndedVisit {
         let mut visit = self.ended_visit(ticket, TicketState::Spent);
-        let slow = self.slow_holds(&ticket).filter(|(_, hold)| hold.ticket == ticket);
-        visit.released.extend(slow.map(|(id, hold)| self.released(id, hold)));
+        let slow = self.holds.get_all(self.customers.slow_holds(self.person(&ticket)));
+        let slow = slow.filter(|(_, hold)| hold.ticket() == ticket);
+        visit.released.extend(slow.map(|(id, hold)| hold.released(id, &self.inventory)));
         visit
     }
 

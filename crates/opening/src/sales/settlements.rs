@@ -1,22 +1,45 @@
-//! Money that must go back, and whether it has.
+//! The outcome of each payment, and the refunds that are owed.
 
+use std::collections::BTreeMap;
+
+use hashbrown::HashMap;
 use serde::{Deserialize, Serialize};
-use usher_events::event::RefundPaid;
-use usher_events::ids::{PaymentReference, RefundId, Ticket};
+use usher_events::event::{BookingCancelled, BookingConfirmed, RefundDue, RefundPaid, RefundReason};
+use usher_events::ids::{BookingId, HoldId, PaymentReference, RefundId, Ticket};
+use usher_events::plan::Money;
 use usher_events::time::Timestamp;
 
-use crate::{ApplyError, Decision, Opening, Refusal, Resource};
+use crate::{ApplyError, Decision, Refusal, Resource};
 
-/// What is owed for a payment that booked nothing, or for seats that were cancelled.
+/// A payment is settled once, with a booking or a refund, and a refund is paid once.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Settlements {
+    #[serde(with = "crate::as_pairs")]
+    payments: BTreeMap<(HoldId, PaymentReference), Settlement>,
+    refunds: HashMap<RefundId, Refund>,
+}
+
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Refund {
+struct Settlement {
+    booking: BookingId,
+    /// The reason and the amount, if the payment booked nothing.
+    refund: Option<(RefundReason, Option<Money>)>,
+}
+
+/// Money owed for a payment that booked nothing, or for cancelled seats.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct Refund {
     ticket: Ticket,
     payment_reference: PaymentReference,
     paid_at: Option<Timestamp>,
 }
 
-impl Opening {
-    /// Notes that a refund was paid: once, whoever says so.
+impl Settlements {
+    pub(crate) fn is_settled(&self, hold: HoldId, payment_reference: &PaymentReference) -> bool {
+        self.payments.contains_key(&(hold, payment_reference.clone()))
+    }
+
+    /// Records that a refund was paid. Later reports change nothing, whoever sends them.
     pub(crate) fn pay_back(&self, now: Timestamp, refund: RefundId) -> Result<Decision, Refusal> {
         let Refund { ticket, payment_reference, paid_at } =
             self.refunds.get(&refund).ok_or(Refusal::UnknownRefund)?.clone();
@@ -26,20 +49,51 @@ impl Opening {
         })
     }
 
-    pub(crate) fn refund_resource(&self, refund: RefundId) -> Option<Resource> {
+    /// The refund or the booking that a payment led to, under whichever booking id it was first reported.
+    pub(crate) fn resource(
+        &self,
+        hold: HoldId,
+        payment_reference: &PaymentReference,
+        booking_resource: impl FnOnce(BookingId) -> Option<Resource>,
+    ) -> Option<Resource> {
+        let Settlement { booking, refund } = self.payments.get(&(hold, payment_reference.clone()))?.clone();
+        let Some((reason, amount)) = refund else { return booking_resource(booking) };
+        let (refund, payment_reference) = (RefundId { booking, seats_left: 0 }, payment_reference.clone());
+        Some(Resource::Refund { refund, booking, hold, payment_reference, reason, amount })
+    }
+
+    pub(crate) fn paid_refund_resource(&self, refund: RefundId) -> Option<Resource> {
         Some(Resource::PaidBack { refund, paid_at: self.refunds.get(&refund)?.paid_at? })
     }
 
     // --- fold -------------------------------------------------------------
 
-    pub(crate) fn owe(&mut self, id: RefundId, ticket: Ticket, payment_reference: &PaymentReference) {
+    pub(super) fn booking_confirmed(&mut self, event: &BookingConfirmed) {
+        let settlement = Settlement { booking: event.booking, refund: None };
+        self.payments.insert((event.hold, event.payment_reference.clone()), settlement);
+    }
+
+    pub(super) fn refund_due(&mut self, event: &RefundDue, amount: Option<Money>) {
+        let settlement = Settlement { booking: event.booking, refund: Some((event.reason, amount)) };
+        self.payments.insert((event.hold, event.payment_reference.clone()), settlement);
+        self.owe(RefundId { booking: event.booking, seats_left: 0 }, event.ticket, &event.payment_reference);
+    }
+
+    pub(super) fn booking_cancelled(&mut self, event: &BookingCancelled) {
+        if !event.unpaid {
+            let seats_left = u32::try_from(event.remaining.len()).unwrap_or(u32::MAX);
+            self.owe(RefundId { booking: event.booking, seats_left }, event.ticket, &event.payment_reference);
+        }
+    }
+
+    fn owe(&mut self, id: RefundId, ticket: Ticket, payment_reference: &PaymentReference) {
         let refund = Refund { ticket, payment_reference: payment_reference.clone(), paid_at: None };
         self.refunds.insert(id, refund);
     }
 
     pub(crate) fn refund_paid(&mut self, event: &RefundPaid) -> Result<(), ApplyError> {
-        self.refunds.get_mut(&event.refund).ok_or(ApplyError::Booking(event.refund.booking))?.paid_at =
-            Some(event.at);
+        let refund = self.refunds.get_mut(&event.refund).ok_or(ApplyError::Booking(event.refund.booking))?;
+        refund.paid_at = Some(event.at);
         Ok(())
     }
 }

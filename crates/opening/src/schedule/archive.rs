@@ -1,7 +1,6 @@
-//! When an opening has been over for so long that it is archived: nothing is
-//! decided about it any more, and writers forget all of it but that it was.
+//! Archiving. An opening that has long been over refuses commands, and writers keep only its id.
 
-use usher_events::states::{ARCHIVED_AFTER_S, OpeningState};
+use usher_events::states::ARCHIVED_AFTER_S;
 use usher_events::time::Timestamp;
 
 use crate::Opening;
@@ -9,25 +8,24 @@ use crate::Opening;
 impl Opening {
     /// When the last showing starts, or the opening closes if it has none.
     pub fn over_at(&self) -> Timestamp {
-        let last = self.showings.iter().map(|seats| seats.showing.starts_at).max();
-        last.unwrap_or(self.closes_at)
+        self.lifecycle.over_at(self.inventory.last_start())
     }
 
-    /// How many tickets and seats it keeps.
+    /// The number of tickets and seats that it stores.
     pub fn size(&self) -> usize {
-        self.queue.len() + self.showings.iter().map(|shown| shown.states.len()).sum::<usize>()
+        self.queue.len() + self.inventory.seat_count()
     }
 
-    /// Since when it is archived; none as long as it is not closed. What is still
-    /// to come by itself, like the end of a hold after an outage, comes first.
+    /// When it is archived. `None` until it is closed and has no pending timer, such as a hold that expires after
+    /// an outage.
     pub fn archived_from(&self) -> Option<Timestamp> {
-        let over = self.state == OpeningState::Closed && self.next_due(self.closed_at).is_none();
-        over.then(|| self.over_at().max(self.closed_at).plus_s(ARCHIVED_AFTER_S))
+        let closed_at = self.lifecycle.closed_at().filter(|at| self.next_due(*at).is_none())?;
+        Some(self.over_at().max(closed_at).plus_s(ARCHIVED_AFTER_S))
     }
 
     /// Whether it is archived at `now`.
     pub fn is_archived(&self, now: Timestamp) -> bool {
-        // Asked for every command, so the showings are looked at only when they could matter.
-        now >= self.closed_at.plus_s(ARCHIVED_AFTER_S) && self.archived_from().is_some_and(|from| now >= from)
+        // Every command calls this, so scan the showings only if they could matter.
+        self.lifecycle.may_be_archived(now) && self.archived_from().is_some_and(|from| now >= from)
     }
 }

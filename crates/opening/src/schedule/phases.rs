@@ -2,15 +2,14 @@
 
 use serde_json::json;
 use usher_events::policy::Policy;
-use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
-use crate::schedule::check_time;
+use super::checks::check_time;
 use crate::{Decision, Opening, Refusal};
 
 impl Opening {
     pub(crate) fn next_phase_at(&self) -> Option<Timestamp> {
-        self.policy.phases.first().filter(|_| self.state != OpeningState::Closed).map(|phase| phase.starts_at)
+        self.policy.phases.first().filter(|_| !self.lifecycle.is_closed()).map(|phase| phase.starts_at)
     }
 
     pub(crate) fn start_phase(&self, now: Timestamp) -> Result<Decision, Refusal> {
@@ -24,7 +23,7 @@ impl Opening {
 }
 
 /// Phases that are new must be in the future and in order.
-pub(crate) fn check_phases(policy: &Policy, now: Timestamp) -> Result<(), Refusal> {
+pub(super) fn check_phases(policy: &Policy, now: Timestamp) -> Result<(), Refusal> {
     let mut after = (now, "must be in the future; the policy itself is the current phase");
     for (i, phase) in policy.phases.iter().enumerate() {
         let field = format!("policy.phases[{i}].starts_at");

@@ -7,45 +7,53 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use usher_events::event::SeatsBlocked;
-use usher_events::states::{OpeningState, SeatState};
+use usher_events::ids::Ticket;
+use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
-use crate::{ApplyError, Decision, Opening, Refusal, as_many_as_fit};
+use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::inventory::{Inventory, SaleStart};
+use crate::{Decision, Queue, Refusal, as_many_as_fit};
 
 /// The reason that staff see for such seats.
 const REASON: &str = "returned; on sale again after a random delay";
 
-/// Seats by their showing's index.
-type Seats = BTreeMap<u32, Vec<u32>>;
-
+/// After each event, the pending seats are free, and in a showing that is on sale.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Returns {
-    /// By showing: what the event that is being folded frees from visitors' holds, and how many from all holds.
+    /// The seats that the current event frees from visitors' holds, and how many it frees from all holds.
     #[serde(skip)]
-    released: BTreeMap<u32, (Vec<u32>, usize)>,
-    /// Free, and to be withheld.
+    released: BTreeMap<ShowingIndex, (Vec<SeatIndex>, usize)>,
+    /// The seats to withhold.
     #[serde(with = "crate::as_pairs")]
-    pending: Seats,
-    /// The keys of `opening_seats` that are returns. These go on sale after the close too, for the box office.
-    scheduled: BTreeSet<(Timestamp, u32)>,
+    pending: BTreeMap<ShowingIndex, Vec<SeatIndex>>,
+    /// The inventory's scheduled sales that are returns.
+    scheduled: BTreeSet<SaleStart>,
 }
 
-impl Opening {
-    pub(crate) fn has_seats_to_withhold(&self) -> bool {
-        !self.returns.pending.is_empty()
+impl Returns {
+    pub(crate) fn has_pending(&self) -> bool {
+        !self.pending.is_empty()
     }
 
     /// Blocks one showing's returned seats. `random` must be unpredictable.
-    pub(crate) fn withhold_seats(&self, now: Timestamp, random: u32) -> Result<Decision, Refusal> {
-        let due = self.returns.pending.first_key_value().zip(self.policy.return_within_s);
+    pub(crate) fn withhold(
+        &self,
+        now: Timestamp,
+        random: u32,
+        inventory: &Inventory,
+        queue: &Queue,
+        policy: &Policy,
+    ) -> Result<Decision, Refusal> {
+        let due = self.pending.first_key_value().zip(policy.return_within_s);
         let ((showing, seats), within_s) = due.ok_or(Refusal::NotDue)?;
-        let hall = self.hall_of(*showing as usize).ok_or(Refusal::NotDue)?;
+        let hall = inventory.hall_of(*showing).ok_or(Refusal::NotDue)?;
         // A partner who is inside already could otherwise poll until the seats are back.
-        let from = self.queue.last_visit_end(self.policy.stay_for_s).map_or(now, |end| end.max(now));
+        let from = queue.last_visit_end(policy.stay_for_s).map_or(now, |end| end.max(now));
         let delay_ms = 1 + ((i64::from(within_s) * 1_000 * i64::from(random)) >> u32::BITS);
         let withheld = SeatsBlocked {
             at: now,
-            showing: self.showings[*showing as usize].showing.showing.clone(),
+            showing: inventory.showing_id(*showing),
             seats: hall.ids(&as_many_as_fit(seats.iter().copied(), |_| 1)),
             reason: REASON.to_owned(),
             until: Some(Timestamp(from.0 + delay_ms)),
@@ -54,65 +62,54 @@ impl Opening {
         Ok(Decision::Accepted(withheld.into()))
     }
 
-    /// The next seats that go on sale by themselves, with the time and their showing.
-    pub(crate) fn next_seats(&self) -> Option<(&(Timestamp, u32), &Vec<u32>)> {
-        match self.state {
-            OpeningState::Closed => {
-                self.returns.scheduled.iter().find_map(|key| self.opening_seats.get_key_value(key))
-            }
-            _ => self.opening_seats.first_key_value(),
-        }
+    /// When withheld seats next go on sale.
+    pub(super) fn next_sale_start(&self, inventory: &Inventory) -> Option<SaleStart> {
+        self.scheduled.iter().copied().find(|start| inventory.is_scheduled(start))
     }
 
     // --- fold -------------------------------------------------------------
 
-    /// Seats of a hold are free again. The house's are not withheld, but the showing was sold out without them.
-    pub(crate) fn seats_released(&mut self, showing: usize, seats: &[u32], is_house: bool) {
-        if self.policy.return_within_s.is_some() {
-            let (of_visitors, freed) = self.returns.released.entry(index(showing)).or_default();
-            of_visitors.extend(seats.iter().filter(|_| !is_house));
+    /// A hold of `owner` has freed seats. The house's are not withheld, but the showing was sold out without them.
+    pub(crate) fn seats_released(
+        &mut self,
+        showing: ShowingIndex,
+        seats: &[SeatIndex],
+        owner: Ticket,
+        policy: &Policy,
+    ) {
+        if policy.return_within_s.is_some() {
+            let (of_visitors, freed) = self.released.entry(showing).or_default();
+            of_visitors.extend(seats.iter().filter(|_| owner != Ticket::HOUSE));
             *freed += seats.len();
         }
     }
 
-    /// Seats of a booking are free again.
-    pub(crate) fn seats_cancelled(&mut self, showing: usize, seats: &[u32]) {
-        self.returns.pending.entry(index(showing)).or_default().extend(seats);
+    /// A booking has freed seats.
+    pub(crate) fn seats_cancelled(&mut self, showing: ShowingIndex, seats: &[SeatIndex]) {
+        self.pending.entry(showing).or_default().extend(seats);
+    }
+
+    /// The inventory has blocked seats, which are returns if they go on sale again at `start`.
+    pub(super) fn seats_blocked(&mut self, start: Option<SaleStart>, inventory: &Inventory) {
+        self.scheduled.retain(|start| inventory.is_scheduled(start));
+        self.scheduled.extend(start);
     }
 
     /// After each event, decides which seats are still to be withheld.
-    pub(crate) fn review_returns(&mut self, at: Timestamp) {
-        if self.returns.released.is_empty() && self.returns.pending.is_empty() {
+    pub(crate) fn review(&mut self, at: Timestamp, inventory: &Inventory, policy: &Policy, is_closed: bool) {
+        if self.released.is_empty() && self.pending.is_empty() {
             return;
         }
-        let mut pending = std::mem::take(&mut self.returns.pending);
-        for (showing, (seats, freed)) in std::mem::take(&mut self.returns.released) {
-            let was_sold_out = self.left_in(&self.showings[showing as usize], at) <= freed;
+        for (showing, (seats, freed)) in std::mem::take(&mut self.released) {
+            let was_sold_out = inventory.available_in(showing, at, policy) <= freed;
             if was_sold_out {
-                pending.entry(showing).or_default().extend(seats);
+                self.pending.entry(showing).or_default().extend(seats);
             }
         }
-        let applies = self.policy.return_within_s.is_some() && self.state != OpeningState::Closed;
-        pending.retain(|showing, seats| {
-            let shown = &self.showings[*showing as usize];
-            seats.retain(|seat| shown.states.get(*seat as usize) == Some(&SeatState::Free));
-            applies && self.is_on_sale(shown, at) && !seats.is_empty()
+        let applies = policy.return_within_s.is_some() && !is_closed;
+        self.pending.retain(|showing, seats| {
+            seats.retain(|seat| inventory.is_free(*showing, *seat));
+            applies && inventory.is_on_sale(*showing, at, policy) && !seats.is_empty()
         });
-        self.returns.pending = pending;
     }
-
-    pub(crate) fn blocked(&mut self, event: &SeatsBlocked) -> Result<(), ApplyError> {
-        self.seats_blocked(&event.showing, &[event.seats.as_slice(), &event.kept].concat(), true)?;
-        self.returns.scheduled.retain(|key| self.opening_seats.contains_key(key));
-        if let Some(until) = event.until {
-            let (showing, seats) = self.find_seats(&event.showing, &event.seats)?;
-            self.opening_seats.entry((until, index(showing))).or_default().extend(seats);
-            self.returns.scheduled.insert((until, index(showing)));
-        }
-        Ok(())
-    }
-}
-
-fn index(showing: usize) -> u32 {
-    u32::try_from(showing).unwrap_or(u32::MAX)
 }

@@ -1,0 +1,127 @@
+//! The admission rate and the serving number.
+
+use hashbrown::HashMap;
+use serde::{Deserialize, Serialize};
+use usher_events::event::{Admitted, PolicyChanged, VisitorsAdmitted};
+use usher_events::ids::AdmissionId;
+use usher_events::policy::Policy;
+use usher_events::time::Timestamp;
+
+use crate::{Queue, Resource};
+
+/// The shortest interval between automatic admissions, so that under load one event admits many visitors.
+const BATCH_MS: i64 = 100;
+/// The most unused time that one admission may catch up on, including its own interval. Late timers need this.
+const BURST_MS: i64 = 1_000;
+const MINUTE_MS: i64 = 60_000;
+
+/// Paces admissions with a virtual schedule, as in the generic cell rate algorithm of ITU-T I.371. Manual
+/// admissions do not use up the rate, and the serving number never falls.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Admissions {
+    serving_number: u32,
+    /// When the rate allows the next admission.
+    next_at: Timestamp,
+    last_automatic_at: Option<Timestamp>,
+    /// How many visitors each manual admission admitted.
+    manual: HashMap<AdmissionId, u32>,
+}
+
+impl Admissions {
+    pub(crate) fn serving_number(&self) -> u32 {
+        self.serving_number
+    }
+
+    /// The earliest time for the next automatic admission.
+    pub(super) fn earliest(&self, policy: &Policy) -> Timestamp {
+        let spaced = self.last_automatic_at.map_or(Timestamp::default(), |at| Timestamp(at.0 + BATCH_MS));
+        if policy.admissions_per_minute.is_some() { spaced.max(self.next_at) } else { spaced }
+    }
+
+    /// How many admissions the rate allows at `now`.
+    pub(super) fn allowed(&self, now: Timestamp, policy: &Policy) -> u32 {
+        let Some(per_minute) = policy.admissions_per_minute else { return u32::MAX };
+        if now < self.next_at {
+            return 0;
+        }
+        let unused_ms = now.ms_since(self.unused_since(now, per_minute));
+        u32::try_from(1 + unused_ms * i64::from(per_minute) / MINUTE_MS).unwrap_or(u32::MAX)
+    }
+
+    /// When the rate allows another admission, after `count` at `now`.
+    fn next_after(&self, now: Timestamp, count: u32, policy: &Policy) -> Timestamp {
+        let Some(per_minute) = policy.admissions_per_minute else { return now };
+        let used = (i64::from(count) * MINUTE_MS).div_euclid(i64::from(per_minute));
+        let exact = used * i64::from(per_minute) == i64::from(count) * MINUTE_MS;
+        Timestamp(self.unused_since(now, per_minute).0 + used + i64::from(!exact))
+    }
+
+    /// The start of the unused time. It is at most one burst ago, less the admission that is due anyway.
+    fn unused_since(&self, now: Timestamp, per_minute: u32) -> Timestamp {
+        let most = (BURST_MS - interval_ms(per_minute)).max(BATCH_MS);
+        self.next_at.max(Timestamp(now.0 - most))
+    }
+
+    /// The event that admits up to `count` visitors, or `None` if that is nobody.
+    pub(super) fn admit(
+        &self,
+        now: Timestamp,
+        manual: Option<AdmissionId>,
+        count: u32,
+        queue: &Queue,
+        policy: &Policy,
+    ) -> Option<VisitorsAdmitted> {
+        let admitted = queue.next_to_admit(count);
+        let waitlist = queue.is_waitlisted(&admitted.first()?.ticket);
+        let longer_s = policy.waitlist_enter_within_s.filter(|_| waitlist).unwrap_or(0);
+        Some(VisitorsAdmitted {
+            at: now,
+            admission: manual,
+            enter_by: now.plus_s(policy.enter_within_s.max(longer_s)),
+            serving_number: self.serving_number.max(admitted.last()?.number),
+            next_admission_at: match manual {
+                Some(_) => self.next_at,
+                None => self.next_after(now, count_of(&admitted), policy),
+            },
+            admitted,
+            waitlist,
+        })
+    }
+
+    pub(crate) fn resource(&self, admission: AdmissionId) -> Resource {
+        let count = self.manual.get(&admission).copied().unwrap_or(0);
+        Resource::Admission { admission, count, serving_number: self.serving_number }
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    /// The opening opens, resumes or drains. The time before `at` is not caught up on.
+    pub(super) fn started(&mut self, at: Timestamp) {
+        self.next_at = self.next_at.max(at);
+    }
+
+    /// A faster rate brings the next admission forward.
+    pub(crate) fn policy_changed(&mut self, event: &PolicyChanged) {
+        if let Some(per_minute) = event.policy.admissions_per_minute {
+            self.next_at = self.next_at.min(Timestamp(event.at.0 + interval_ms(per_minute)));
+        }
+    }
+
+    pub(super) fn admitted(&mut self, event: &VisitorsAdmitted) {
+        self.serving_number = event.serving_number;
+        self.next_at = event.next_admission_at;
+        match event.admission {
+            Some(admission) => drop(self.manual.insert(admission, count_of(&event.admitted))),
+            None => self.last_automatic_at = Some(event.at),
+        }
+    }
+}
+
+fn count_of(admitted: &[Admitted]) -> u32 {
+    u32::try_from(admitted.len()).unwrap_or(u32::MAX)
+}
+
+/// The interval between two admissions, rounded up.
+fn interval_ms(per_minute: u32) -> i64 {
+    i64::from(60_000_u32.div_ceil(per_minute.max(1)))
+}

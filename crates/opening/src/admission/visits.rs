@@ -1,0 +1,86 @@
+//! The limits of the visits under way.
+
+use hashbrown::HashMap;
+use serde::{Deserialize, Serialize};
+use usher_events::event::VisitorEntered;
+use usher_events::ids::Ticket;
+use usher_events::policy::Policy;
+use usher_events::time::Timestamp;
+
+use crate::Refusal;
+
+/// How often one visit may hold seats, swap them or start a payment. Far more than anyone needs, but it bounds
+/// what one visitor adds to the log.
+const MAX_CHOICES: u32 = 200;
+
+/// The visitors inside the seat window. Their limits apply to the whole visit, so a new hold resets none of them.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct Visits(HashMap<Ticket, Visit>);
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+struct Visit {
+    /// The visit's own time limit. A live hold can keep the visitor inside for longer.
+    ends_at: Timestamp,
+    choices: u32,
+    extensions: u32,
+}
+
+impl Visits {
+    pub(crate) fn contains(&self, ticket: &Ticket) -> bool {
+        self.0.contains_key(ticket)
+    }
+
+    /// Whether `ticket` is inside and within the visit's own time limit.
+    pub(crate) fn has_time(&self, now: Timestamp, ticket: &Ticket) -> bool {
+        self.0.get(ticket).is_some_and(|visit| visit.ends_at > now)
+    }
+
+    /// New holds must start within the visit's own time limit. Otherwise each would prolong the visit for the next.
+    pub(crate) fn check_time_limit(&self, now: Timestamp, ticket: &Ticket) -> Result<(), Refusal> {
+        match self.0.get(ticket) {
+            Some(visit) if visit.ends_at <= now => Err(Refusal::TooLateToHold { until: visit.ends_at }),
+            _ => Ok(()),
+        }
+    }
+
+    pub(crate) fn check_choices(&self, ticket: &Ticket) -> Result<(), Refusal> {
+        let chosen = self.0.get(ticket).map_or(0, |visit| visit.choices);
+        if chosen >= MAX_CHOICES { Err(Refusal::TooManyChoices { max_choices: MAX_CHOICES }) } else { Ok(()) }
+    }
+
+    /// How often `ticket` may still extend a hold. `None` for the house, which has no limit.
+    pub(crate) fn extensions_left(&self, ticket: &Ticket, policy: &Policy) -> Option<u32> {
+        let left = |visit: &Visit| policy.max_extensions.saturating_sub(visit.extensions);
+        (*ticket != Ticket::HOUSE).then(|| self.0.get(ticket).map_or(0, left))
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    pub(super) fn entered(&mut self, event: &VisitorEntered) {
+        self.0.insert(event.ticket, Visit { ends_at: event.leave_by, choices: 0, extensions: 0 });
+    }
+
+    pub(crate) fn count_choice(&mut self, ticket: &Ticket) {
+        if let Some(visit) = self.0.get_mut(ticket) {
+            visit.choices += 1;
+        }
+    }
+
+    pub(crate) fn count_extension(&mut self, ticket: &Ticket) {
+        if let Some(visit) = self.0.get_mut(ticket) {
+            visit.extensions += 1;
+        }
+    }
+
+    pub(super) fn ended(&mut self, ticket: &Ticket) {
+        self.0.remove(ticket);
+    }
+
+    /// Postpones every time limit that is before `floor` to `floor`.
+    pub(crate) fn raise_deadlines(&mut self, floor: Timestamp) {
+        for visit in self.0.values_mut() {
+            visit.ends_at = visit.ends_at.max(floor);
+        }
+    }
+}

@@ -1,0 +1,94 @@
+//! The hashing that closing the lobby and the draw need.
+
+use std::sync::Arc;
+
+use usher_events::background::{giving_way, sort_spread};
+use usher_events::draw::{drawn_indices, merkle_root};
+use usher_events::event::BeaconValue;
+use usher_events::ids::{CommandId, Hash, Ticket};
+
+use crate::queue::Cohort;
+use crate::{Command, Drawn, Numbering};
+
+/// The inputs from which a seed is derived.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SeedNeeded {
+    /// The key's id in the key ring.
+    pub draw_key_id: String,
+    /// The command that scheduled the opening.
+    pub scheduled_by: CommandId,
+}
+
+/// The hashing that a command needs. A million tickets take a second, so it can run on another thread.
+#[derive(Debug)]
+pub struct HashJob {
+    cohort: Cohort,
+    /// `None` if the job closes the lobby.
+    draw: Option<DrawJob>,
+}
+
+#[derive(Debug)]
+struct DrawJob {
+    needed: SeedNeeded,
+    cohort_root: Hash,
+    beacon: Option<BeaconValue>,
+}
+
+impl HashJob {
+    pub(crate) fn close_lobby(cohort: Cohort) -> Self {
+        Self { cohort, draw: None }
+    }
+
+    pub(super) fn draw(
+        cohort: Cohort,
+        needed: SeedNeeded,
+        cohort_root: Hash,
+        beacon: Option<BeaconValue>,
+    ) -> Self {
+        Self { cohort, draw: Some(DrawJob { needed, cohort_root, beacon }) }
+    }
+
+    /// The number of tickets to hash.
+    pub fn len(&self) -> usize {
+        self.cohort.len() as usize
+    }
+
+    /// Whether the lobby is empty.
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// The inputs of the seed, if this job is the draw.
+    pub fn needs_seed(&self) -> Option<&SeedNeeded> {
+        self.draw.as_ref().map(|draw| &draw.needed)
+    }
+
+    /// Computes the lobby's Merkle root or, given the seed, the drawn order.
+    pub fn run(self, seed: Option<Hash>) -> Command {
+        match (self.draw, seed) {
+            (Some(draw), Some(seed)) => draw.run(seed, &self.cohort),
+            _ => {
+                let (_, mut tickets) = self.cohort.list();
+                sort_spread(&mut tickets, |ticket| ticket.0[0]);
+                Command::CloseLobby { cohort_root: merkle_root(&tickets), count: self.cohort.len() }
+            }
+        }
+    }
+}
+
+impl DrawJob {
+    fn run(self, seed: Hash, cohort: &Cohort) -> Command {
+        let Self { cohort_root, beacon, .. } = self;
+        let (indexes, tickets) = cohort.list();
+        let randomness = beacon.as_ref().map(|value| &value.randomness);
+        let shuffled = drawn_indices(&seed, &cohort_root, randomness, &tickets);
+        let order: Vec<Ticket> = giving_way(&shuffled).map(|at| tickets[*at as usize]).collect();
+        let order_root = merkle_root(&order);
+        let indexes = giving_way(shuffled).map(|at| indexes[at as usize]).collect();
+        let drawn = Drawn { seed, order_root, numbering: Arc::new(Numbering::new(indexes)) };
+        match beacon {
+            Some(beacon) => Command::BringBeacon { beacon, drawn: Some(drawn) },
+            None => Command::HoldDraw(drawn),
+        }
+    }
+}

@@ -1,0 +1,319 @@
+//! One hold: its seats, prices and payments.
+
+use serde::{Deserialize, Serialize};
+use usher_events::event::{HoldSwapped, PaymentEnded, PaymentStarted, RefundReason, ReleasedHold, SeatsHeld};
+use usher_events::ids::{Actor, ExtensionId, HoldId, PaymentId, SeatId, Ticket};
+use usher_events::plan::{Money, SeatLabel};
+use usher_events::policy::Policy;
+use usher_events::prices::{Fare, Fares};
+use usher_events::states::HoldState;
+use usher_events::time::Timestamp;
+
+use super::same_seats;
+use super::slow_payments::SlowPayments;
+use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::inventory::{Inventory, Reseating};
+use crate::{Refusal, Resource};
+
+/// A hold is kept after it ends, because a payment for it can still arrive.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct Hold {
+    ticket: Ticket,
+    showing: ShowingIndex,
+    seats: Vec<SeatIndex>,
+    state: HoldState,
+    expires_at: Timestamp,
+    /// The policy's limit per person when the seats were chosen.
+    max_seats: u32,
+    /// The payments under way.
+    payments: Vec<PaymentId>,
+    /// Whether the seats were swapped since the latest payment began, or since the start if none has.
+    swapped: bool,
+    /// Whether a payment has ever begun.
+    was_paying: bool,
+    /// Since the first payment began, or since the start if none has.
+    repriced: Repriced,
+    fares: Fares,
+    /// Set while a payment with a deadline of its own is under way.
+    slow: Option<Box<SlowPayments>>,
+    /// Its seats, if the showing has left their hall. `seats` is then empty.
+    former_labels: Box<[SeatLabel]>,
+}
+
+/// How swaps changed a hold's total. A payment that states no amounts may be for an earlier total.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+enum Repriced {
+    No,
+    ByOtherSeats,
+    /// Even the seats of a payment do not determine its amount.
+    ByTicketType,
+}
+
+impl Hold {
+    pub(crate) fn ticket(&self) -> Ticket {
+        self.ticket
+    }
+
+    pub(crate) fn showing(&self) -> ShowingIndex {
+        self.showing
+    }
+
+    pub(crate) fn seats(&self) -> &[SeatIndex] {
+        &self.seats
+    }
+
+    pub(crate) fn fares(&self) -> &Fares {
+        &self.fares
+    }
+
+    pub(super) fn state(&self) -> HoldState {
+        self.state
+    }
+
+    pub(crate) fn expires_at(&self) -> Timestamp {
+        self.expires_at
+    }
+
+    pub(crate) fn was_swapped(&self) -> bool {
+        self.swapped
+    }
+
+    pub(super) fn is_paying(&self) -> bool {
+        !self.payments.is_empty()
+    }
+
+    pub(super) fn has_slow_payment(&self) -> bool {
+        self.slow.is_some()
+    }
+
+    pub(crate) fn seat_ids(&self, inventory: &Inventory) -> Vec<SeatId> {
+        inventory.seat_ids(self.showing, &self.seats)
+    }
+
+    pub(crate) fn released(&self, id: HoldId, inventory: &Inventory) -> ReleasedHold {
+        ReleasedHold {
+            hold: id,
+            showing: inventory.showing_id(self.showing),
+            seats: self.seat_ids(inventory),
+        }
+    }
+
+    /// Its seats with their prices in the plan, even if the showing has left that plan.
+    pub(crate) fn labels(&self, inventory: &Inventory) -> Vec<SeatLabel> {
+        let hall = inventory.hall_of(self.showing).filter(|_| !self.seats.is_empty());
+        hall.map_or_else(|| self.former_labels.to_vec(), |hall| hall.labels(self.seats.iter().copied()))
+    }
+
+    /// Its seats' ids, even if the showing has left their hall.
+    pub(crate) fn payable_seats(&self, inventory: &Inventory) -> Vec<SeatId> {
+        self.labels(inventory).into_iter().map(|label| label.seat).collect()
+    }
+
+    /// The total price of any seats in its showing.
+    pub(crate) fn total(&self, seats: &[SeatId], fares: &Fares, inventory: &Inventory) -> Option<Money> {
+        fares.total(seats, |seat| match self.former_labels.iter().find(|label| label.seat == *seat) {
+            Some(former) => former.price.clone(),
+            None => inventory.plan_price(self.showing, seat),
+        })
+    }
+
+    /// Whether its seats and its owner's `booked` ones are within the limit per person. The limit from when the
+    /// seats were chosen applies if it is higher, so a stricter policy takes nothing from someone who is paying.
+    pub(super) fn fits_limit(&self, booked: u32, policy: &Policy) -> bool {
+        let max_seats = self.max_seats.max(policy.max_seats);
+        self.ticket == Ticket::HOUSE || booked as usize + self.seats.len() <= max_seats as usize
+    }
+
+    /// Its deadline if a slow payment may take until `pay_by`. It never gets earlier.
+    pub(super) fn slow_deadline(
+        &self,
+        now: Timestamp,
+        actor: &Actor,
+        pay_by: Timestamp,
+        policy: &Policy,
+    ) -> Result<Timestamp, Refusal> {
+        SlowPayments::check_deadline(self.slow.as_deref(), now, actor, pay_by, policy)?;
+        Ok(pay_by.max(self.expires_at))
+    }
+
+    /// Ends `payment`, if it is under way. After the last slow payment the ordinary deadline applies again, or the
+    /// hold expires at once if the visit is over.
+    pub(super) fn end_payment(
+        &self,
+        now: Timestamp,
+        id: HoldId,
+        payment: PaymentId,
+        is_inside: bool,
+    ) -> Option<PaymentEnded> {
+        let is_there = is_inside || self.ticket == Ticket::HOUSE;
+        let ordinary = self.slow.as_ref().and_then(|slow| slow.deadline_without(payment));
+        let expires_at = ordinary.map(|deadline| if is_there { deadline.max(now) } else { now });
+        let ended = PaymentEnded { at: now, hold: id, ticket: self.ticket, payment, expires_at };
+        self.payments.contains(&payment).then_some(ended)
+    }
+
+    /// Whether a payment for the `paid` seats books this hold: `Ok(true)` if it does so late, or else why it must be
+    /// refunded. Only the owner's `booked` seats count against the limit, not their other holds, so that a late
+    /// payer keeps what they paid for.
+    pub(crate) fn settle(
+        &self,
+        now: Timestamp,
+        paid: Option<&[SeatId]>,
+        booked: u32,
+        inventory: &Inventory,
+        policy: &Policy,
+    ) -> Result<bool, RefundReason> {
+        match self.state {
+            HoldState::Booked => Err(RefundReason::AlreadyBooked),
+            HoldState::Released => Err(RefundReason::HoldReleased),
+            // A hold without seats had them in a hall that the showing has left.
+            _ if inventory.showing(self.showing).cancelled || self.seats.is_empty() => {
+                Err(RefundReason::TooLate)
+            }
+            _ if paid.is_some_and(|paid| !same_seats(paid, &self.seat_ids(inventory))) => {
+                Err(RefundReason::OtherSeats)
+            }
+            HoldState::Expired if now > self.expires_at.plus_s(policy.late_payment_grace_s) => {
+                Err(RefundReason::TooLate)
+            }
+            HoldState::Expired if !self.seats.iter().all(|seat| inventory.is_free(self.showing, *seat)) => {
+                Err(RefundReason::SeatsTaken)
+            }
+            _ if !self.fits_limit(booked, policy) => Err(RefundReason::TooManySeats),
+            HoldState::Live => Ok(false),
+            HoldState::Expired => Ok(true),
+        }
+    }
+
+    /// The seats and fares of a payment that booked nothing. Uncertain amounts are left unknown, because a guess
+    /// could exceed what was paid. The seats are omitted if they are the hold's and can no longer change.
+    pub(crate) fn refunded(
+        &self,
+        named: Option<Vec<SeatId>>,
+        fares: Fares,
+        has_amounts: bool,
+        inventory: &Inventory,
+    ) -> (Option<Vec<SeatId>>, Fares) {
+        let held = self.payable_seats(inventory);
+        let are_held = named.as_ref().is_none_or(|named| same_seats(named, &held));
+        let harmless = if named.is_some() { Repriced::ByOtherSeats } else { Repriced::No };
+        let is_certain = has_amounts || are_held && self.repriced <= harmless;
+        let seats = named.filter(|_| !are_held).unwrap_or(held);
+        let unknown = || Fares(seats.iter().map(|seat| (seat.clone(), Fare::default())).collect());
+        let fares = if is_certain { fares.only(&seats) } else { unknown() };
+        ((!are_held || self.state == HoldState::Live).then_some(seats), fares)
+    }
+
+    pub(super) fn resource(
+        &self,
+        id: HoldId,
+        extension: Option<ExtensionId>,
+        extensions_left: Option<u32>,
+        inventory: &Inventory,
+    ) -> Resource {
+        let is_live = self.state == HoldState::Live;
+        Resource::Hold {
+            hold: id,
+            state: self.state,
+            showing: inventory.showing_id(self.showing),
+            seats: self.seat_ids(inventory),
+            places: inventory.named_seats(self.showing, &self.seats, &self.fares),
+            expires_at: self.expires_at,
+            extensions_left,
+            paying: is_live && self.is_paying(),
+            pay_by: (is_live && self.has_slow_payment()).then_some(self.expires_at),
+            extension,
+        }
+    }
+
+    // --- fold: only `Holds` has mutable access ----------------------------
+
+    pub(super) fn new(
+        event: &SeatsHeld,
+        showing: ShowingIndex,
+        seats: Vec<SeatIndex>,
+        policy: &Policy,
+    ) -> Self {
+        Self {
+            ticket: event.ticket,
+            showing,
+            seats,
+            state: HoldState::Live,
+            expires_at: event.expires_at,
+            max_seats: policy.max_seats,
+            payments: Vec::new(),
+            swapped: false,
+            was_paying: false,
+            repriced: Repriced::No,
+            fares: event.fares.clone(),
+            slow: None,
+            former_labels: Box::default(),
+        }
+    }
+
+    pub(super) fn swapped(
+        &mut self,
+        event: &HoldSwapped,
+        seats: Vec<SeatIndex>,
+        inventory: &Inventory,
+        policy: &Policy,
+    ) {
+        self.repriced = self.repriced.max(self.repriced_by(event, inventory));
+        self.seats = seats;
+        self.max_seats = policy.max_seats;
+        self.swapped = true;
+        self.fares = event.fares.only(&event.seats);
+    }
+
+    /// How a swap that is not yet applied changes the total.
+    fn repriced_by(&self, swap: &HoldSwapped, inventory: &Inventory) -> Repriced {
+        let total = |seats: &[SeatId], fares: &Fares| self.total(seats, fares, inventory);
+        let before = self.seat_ids(inventory);
+        let kept: Vec<SeatId> = before.iter().filter(|seat| swap.seats.contains(seat)).cloned().collect();
+        if total(&kept, &self.fares) != total(&kept, &swap.fares) {
+            Repriced::ByTicketType
+        } else if total(&before, &self.fares) != total(&swap.seats, &swap.fares) {
+            Repriced::ByOtherSeats
+        } else {
+            Repriced::No
+        }
+    }
+
+    /// Call this before moving the deadline, which a slow payment saves.
+    pub(super) fn payment_started(&mut self, event: &PaymentStarted) {
+        self.payments.push(event.payment);
+        if !self.was_paying {
+            self.repriced = Repriced::No;
+        }
+        (self.swapped, self.was_paying) = (false, true);
+        if event.pay_by.is_some() {
+            let first = || Box::new(SlowPayments::new(event.at, self.expires_at));
+            self.slow.get_or_insert_with(first).add(event.payment);
+        }
+    }
+
+    pub(super) fn payment_ended(&mut self, event: &PaymentEnded) {
+        self.payments.retain(|payment| *payment != event.payment);
+        if event.expires_at.is_some() {
+            self.slow = None;
+        } else if let Some(slow) = &mut self.slow {
+            slow.remove(event.payment);
+        }
+    }
+
+    pub(super) fn set_deadline(&mut self, expires_at: Timestamp) {
+        self.expires_at = expires_at;
+    }
+
+    pub(super) fn ended(&mut self, state: HoldState) {
+        self.state = state;
+        self.payments = Vec::new();
+    }
+
+    pub(super) fn reseat(&mut self, reseating: &Reseating) {
+        if let Some(labels) = reseating.dropped(self.showing, &self.seats) {
+            self.former_labels = labels.into();
+        }
+        reseating.apply(self.showing, &mut self.seats);
+    }
+}

@@ -1,0 +1,147 @@
+//! All holds of an opening, and the order in which they expire.
+
+use std::collections::BTreeSet;
+
+use hashbrown::HashMap;
+use serde::{Deserialize, Serialize};
+use usher_events::event::{HoldSwapped, PaymentEnded, PaymentStarted};
+use usher_events::ids::{Actor, HoldId, Ticket};
+use usher_events::policy::Policy;
+use usher_events::states::HoldState;
+use usher_events::time::Timestamp;
+
+use super::Hold;
+use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::inventory::{Inventory, Reseating};
+use crate::{ApplyError, Refusal};
+
+/// `deadlines` lists exactly the live holds, each under its current deadline.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(crate) struct Holds {
+    by_id: HashMap<HoldId, Hold>,
+    deadlines: BTreeSet<(Timestamp, HoldId)>,
+}
+
+impl Holds {
+    pub(crate) fn get(&self, id: HoldId) -> Option<&Hold> {
+        self.by_id.get(&id)
+    }
+
+    pub(crate) fn get_all(&self, ids: &[HoldId]) -> impl Iterator<Item = (HoldId, &Hold)> {
+        ids.iter().filter_map(|id| Some((*id, self.get(*id)?)))
+    }
+
+    /// The hold, unless it is another visitor's. They must not learn that it exists, even by guessing how it was
+    /// settled.
+    pub(crate) fn visible_to(&self, actor: &Actor, id: HoldId) -> Result<&Hold, Refusal> {
+        match actor {
+            Actor::Visitor(ticket) => self.owned_by(*ticket, id),
+            _ => self.get(id).ok_or(Refusal::UnknownHold),
+        }
+    }
+
+    pub(super) fn owned_by(&self, ticket: Ticket, id: HoldId) -> Result<&Hold, Refusal> {
+        self.get(id).filter(|hold| hold.ticket() == ticket).ok_or(Refusal::UnknownHold)
+    }
+
+    pub(super) fn live_and_owned_by(&self, ticket: Ticket, id: HoldId) -> Result<&Hold, Refusal> {
+        let hold = self.owned_by(ticket, id)?;
+        match hold.state() {
+            HoldState::Live => Ok(hold),
+            HoldState::Booked => Err(Refusal::HoldBooked { hold: id }),
+            HoldState::Released | HoldState::Expired => {
+                Err(Refusal::HoldOver { hold: id, expired_at: Some(hold.expires_at()) })
+            }
+        }
+    }
+
+    /// The earliest deadline, or `None` if no hold is live.
+    pub(crate) fn next_expiry(&self) -> Option<Timestamp> {
+        self.deadlines.first().map(|(deadline, _)| *deadline)
+    }
+
+    /// The live holds, by deadline.
+    pub(crate) fn live(&self) -> impl Iterator<Item = (HoldId, &Hold)> {
+        self.due(Timestamp(i64::MAX))
+    }
+
+    /// The live holds whose deadline is `now` or earlier.
+    pub(super) fn due(&self, now: Timestamp) -> impl Iterator<Item = (HoldId, &Hold)> {
+        let due = self.deadlines.iter().take_while(move |(deadline, _)| *deadline <= now);
+        due.filter_map(|(_, id)| Some((*id, self.get(*id)?)))
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    fn known(&mut self, id: HoldId) -> Result<&mut Hold, ApplyError> {
+        self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))
+    }
+
+    pub(super) fn insert(&mut self, id: HoldId, hold: Hold) {
+        self.deadlines.insert((hold.expires_at(), id));
+        self.by_id.insert(id, hold);
+    }
+
+    pub(super) fn swapped(
+        &mut self,
+        event: &HoldSwapped,
+        seats: Vec<SeatIndex>,
+        inventory: &Inventory,
+        policy: &Policy,
+    ) -> Result<(), ApplyError> {
+        self.known(event.hold).map(|hold| hold.swapped(event, seats, inventory, policy))
+    }
+
+    /// Returns the hold's owner.
+    pub(super) fn move_deadline(&mut self, id: HoldId, expires_at: Timestamp) -> Result<Ticket, ApplyError> {
+        let hold = self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))?;
+        self.deadlines.remove(&(hold.expires_at(), id));
+        self.deadlines.insert((expires_at, id));
+        hold.set_deadline(expires_at);
+        Ok(hold.ticket())
+    }
+
+    /// Returns the hold's owner if the payment is slow.
+    pub(super) fn payment_started(&mut self, event: &PaymentStarted) -> Result<Option<Ticket>, ApplyError> {
+        self.known(event.hold)?.payment_started(event);
+        event.pay_by.map(|pay_by| self.move_deadline(event.hold, pay_by)).transpose()
+    }
+
+    /// Returns the hold's owner if this was its last slow payment.
+    pub(super) fn payment_ended(&mut self, event: &PaymentEnded) -> Result<Option<Ticket>, ApplyError> {
+        self.known(event.hold)?.payment_ended(event);
+        event.expires_at.map(|expires_at| self.move_deadline(event.hold, expires_at)).transpose()
+    }
+
+    /// Ends a hold. The caller updates its seats and its owner.
+    pub(crate) fn end(&mut self, id: HoldId, state: HoldState) -> Result<&Hold, ApplyError> {
+        let hold = self.by_id.get_mut(&id).ok_or(ApplyError::Hold(id))?;
+        self.deadlines.remove(&(hold.expires_at(), id));
+        hold.ended(state);
+        Ok(hold)
+    }
+
+    /// Postpones every deadline that is before `floor` to `floor`.
+    pub(crate) fn raise_deadlines(&mut self, floor: Timestamp) {
+        let early: Vec<HoldId> = self.due(floor).map(|(id, _)| id).collect();
+        for id in early {
+            // Cannot fail, because the hold was just found.
+            drop(self.move_deadline(id, floor));
+        }
+    }
+
+    /// Makes the live holds of a cancelled showing expire at `at`. Returns their owners.
+    pub(crate) fn showing_cancelled(
+        &mut self,
+        showing: ShowingIndex,
+        at: Timestamp,
+    ) -> Result<Vec<Ticket>, ApplyError> {
+        let ids: Vec<HoldId> =
+            self.live().filter(|(_, hold)| hold.showing() == showing).map(|(id, _)| id).collect();
+        ids.into_iter().map(|id| self.move_deadline(id, at)).collect()
+    }
+
+    pub(crate) fn reseat(&mut self, reseating: &Reseating) {
+        self.by_id.values_mut().for_each(|hold| hold.reseat(reseating));
+    }
+}

@@ -1,0 +1,179 @@
+//! Taking seats off sale, and putting them on sale by hand or at a set time.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use usher_events::event::{HouseSeatsReleased, SeatsBlocked, SeatsUnblocked};
+use usher_events::ids::{SeatId, ShowingId};
+use usher_events::plan::Showing;
+use usher_events::policy::Policy;
+use usher_events::states::SeatState;
+use usher_events::time::Timestamp;
+
+use super::{Hall, Inventory};
+use crate::holds::check_size;
+use crate::indexes::{SeatIndex, ShowingIndex};
+use crate::schedule::checks::check_text;
+use crate::{
+    Alternative, ApplyError, Decision, MAX_MEMBERS, Refusal, SeatConflict, SeatProblem, as_many_as_fit,
+};
+
+/// When some blocked seats of a showing go on sale.
+pub(crate) type SaleStart = (Timestamp, ShowingIndex);
+
+impl Inventory {
+    /// Takes free seats off sale, all or none. Seats that were to go on sale later stay blocked.
+    pub(crate) fn block(
+        &self,
+        now: Timestamp,
+        showing: &ShowingId,
+        seats: &[SeatId],
+        reason: &str,
+    ) -> Result<Decision, Refusal> {
+        check_size("block", seats.len(), MAX_MEMBERS)?;
+        check_text("reason", reason)?;
+        let (at, indexes) = self.require_seats(showing, seats)?;
+        let conflict = |(seat, index): (&SeatId, &SeatIndex)| {
+            let why = match self.seats(at).states[index.position()] {
+                SeatState::Held => SeatProblem::Held,
+                SeatState::Booked => SeatProblem::Booked,
+                SeatState::Free | SeatState::Blocked => return None,
+            };
+            Some(SeatConflict { seat: seat.clone(), why })
+        };
+        let conflicts: Vec<SeatConflict> = seats.iter().zip(&indexes).filter_map(conflict).collect();
+        if !conflicts.is_empty() {
+            let (showing, alternative) = (showing.clone(), Alternative::from(None));
+            return Err(Refusal::SeatsTaken { showing, conflicts, alternative });
+        }
+        let later = self.sold_later.iter().filter(|((_, of), _)| *of == at);
+        let later: HashSet<SeatIndex> = later.flat_map(|(_, seats)| seats).copied().collect();
+        let kept = select(seats, &indexes, |seat| later.contains(&seat));
+        let seats = select(seats, &indexes, |seat| self.is_free(at, seat));
+        if seats.is_empty() && kept.is_empty() {
+            return Ok(Decision::Already);
+        }
+        let (showing, reason) = (showing.clone(), reason.to_owned());
+        Ok(Decision::Accepted(SeatsBlocked { at: now, showing, seats, reason, until: None, kept }.into()))
+    }
+
+    /// Puts blocked seats and house seats on general sale.
+    pub(crate) fn unblock(
+        &self,
+        now: Timestamp,
+        showing: &ShowingId,
+        seats: &[SeatId],
+    ) -> Result<Decision, Refusal> {
+        check_size("free", seats.len(), MAX_MEMBERS)?;
+        let hall = self.hall_of(self.require(showing)?).ok_or(Refusal::UnknownPlan)?;
+        let (at, indexes) = self.require_seats(showing, seats)?;
+        let before = self.seats(at);
+        let mut after = before.showing.clone();
+        after.released.extend(select(seats, &indexes, |seat| hall.floor.is_the_houses(seat.position())));
+        let seats = select(seats, &indexes, |seat| before.states[seat.position()] == SeatState::Blocked);
+        if after != before.showing {
+            if after.released.len() + seats.len() > MAX_MEMBERS {
+                let problem = format!("to release more than {MAX_MEMBERS} house seats, change the plan");
+                return Err(Refusal::invalid("free", problem));
+            }
+            return Ok(Decision::Accepted(
+                HouseSeatsReleased { at: now, showing: after, unblocked: seats }.into(),
+            ));
+        }
+        if seats.is_empty() {
+            return Ok(Decision::Already);
+        }
+        Ok(Decision::Accepted(
+            SeatsUnblocked { at: now, showing: showing.clone(), seats, by_hand: true }.into(),
+        ))
+    }
+
+    pub(crate) fn next_sale_start(&self) -> Option<SaleStart> {
+        self.sold_later.first_key_value().map(|(start, _)| *start)
+    }
+
+    /// Whether any seats are still waiting for `start`.
+    pub(crate) fn is_scheduled(&self, start: &SaleStart) -> bool {
+        self.sold_later.contains_key(start)
+    }
+
+    /// Puts the seats that wait for `start` on sale, if it is due, and as many as one event can list.
+    pub(crate) fn start_sale(&self, now: Timestamp, start: SaleStart) -> Option<SeatsUnblocked> {
+        let (time, at) = start;
+        let seats = self.sold_later.get(&start).filter(|_| time <= now)?;
+        let seats = self.hall_of(at)?.ids(&as_many_as_fit(seats.iter().copied(), |_| 1));
+        Some(SeatsUnblocked { at: now, showing: self.showing_id(at), seats, by_hand: false })
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    /// Schedules the sale of the seats that the plan sells later, if they are new to the showing.
+    pub(super) fn schedule_sales(
+        &mut self,
+        at: ShowingIndex,
+        hall: &Hall,
+        is_new: impl Fn(SeatIndex) -> bool,
+    ) {
+        for (time, seat) in hall.opens.iter().filter(|(_, seat)| is_new(*seat)) {
+            self.sold_later.entry((*time, at)).or_default().push(*seat);
+        }
+    }
+
+    /// Returns when the seats go on sale again, if the event says.
+    pub(crate) fn blocked(
+        &mut self,
+        event: &SeatsBlocked,
+        policy: &Policy,
+    ) -> Result<Option<SaleStart>, ApplyError> {
+        self.set_blocked(&event.showing, &[event.seats.as_slice(), &event.kept].concat(), true, policy)?;
+        let Some(until) = event.until else { return Ok(None) };
+        let (at, seats) = self.known_seats(&event.showing, &event.seats)?;
+        self.sold_later.entry((until, at)).or_default().extend(seats);
+        Ok(Some((until, at)))
+    }
+
+    /// Blocks or frees seats, and cancels their scheduled sale.
+    pub(crate) fn set_blocked(
+        &mut self,
+        showing: &ShowingId,
+        seats: &[SeatId],
+        blocked: bool,
+        policy: &Policy,
+    ) -> Result<(), ApplyError> {
+        let (at, seats) = self.known_seats(showing, seats)?;
+        self.set_seats(at, &seats, if blocked { SeatState::Blocked } else { SeatState::Free }, policy);
+        let seats: HashSet<SeatIndex> = seats.into_iter().collect();
+        self.sold_later.retain(|(_, of), waiting| {
+            if *of == at {
+                waiting.retain(|seat| !seats.contains(seat));
+            }
+            !waiting.is_empty()
+        });
+        Ok(())
+    }
+
+    pub(crate) fn house_seats_released(
+        &mut self,
+        event: &HouseSeatsReleased,
+        policy: &Policy,
+    ) -> Result<(), ApplyError> {
+        self.set_released(&event.showing, policy)?;
+        self.set_blocked(&event.showing.showing, &event.unblocked, false, policy)
+    }
+
+    /// Copies from `showing` which house seats are on general sale.
+    pub(super) fn set_released(&mut self, showing: &Showing, policy: &Policy) -> Result<(), ApplyError> {
+        let (at, released) =
+            self.known_seats(&showing.showing, &Vec::from_iter(showing.released.iter().cloned()))?;
+        let seats = &mut self.showings[at.position()];
+        seats.showing.released.clone_from(&showing.released);
+        Arc::make_mut(&mut seats.vacancy).released = released.into_iter().map(SeatIndex::position).collect();
+        self.update_availability(at, policy);
+        Ok(())
+    }
+}
+
+/// The `seats` whose index matches. `indexes` has the index of each.
+fn select(seats: &[SeatId], indexes: &[SeatIndex], matches: impl Fn(SeatIndex) -> bool) -> Vec<SeatId> {
+    seats.iter().zip(indexes).filter(|(_, index)| matches(**index)).map(|(seat, _)| seat.clone()).collect()
+}

@@ -1,0 +1,92 @@
+//! Joining with an entry claim: who needs one, and what happens when a person joins again.
+
+use usher_events::event::{TicketMoved, TicketState};
+use usher_events::ids::{Hash, Ticket};
+use usher_events::policy::Join;
+use usher_events::time::Timestamp;
+
+use super::subjects::{MAX_TICKETS, Person};
+use crate::indexes::TicketIndex;
+use crate::{Joiner, Opening, Pseudonyms, Refusal};
+
+impl Opening {
+    pub(crate) fn person(&self, ticket: &Ticket) -> Person {
+        self.subjects.person(ticket, &self.queue)
+    }
+
+    /// The pseudonyms of a join that enter the log: only those that a rule needs.
+    pub(super) fn recorded_pseudonyms(&self, joiner: &Joiner) -> Result<Pseudonyms, Refusal> {
+        let policy = &self.policy;
+        let wants_source = policy.max_per_source.is_some();
+        // Once some people are known, their limit holds whether or not claims are still required.
+        let knows_people = policy.uses_claims() || policy.rejoin || wants_source || self.subjects.count() > 0;
+        let wants_subject = knows_people && joiner.groups.is_some();
+        let is_claim_needed = policy.join == Join::Claim;
+        if is_claim_needed && !wants_subject {
+            return Err(Refusal::ClaimNeeded);
+        }
+        let Some(Pseudonyms { subject, source }) = joiner.pseudonyms else {
+            return if wants_subject || wants_source {
+                Err(Refusal::KeyNeeded)
+            } else {
+                Ok(Pseudonyms::default())
+            };
+        };
+        if is_claim_needed && subject.is_none() {
+            return Err(Refusal::ClaimNeeded);
+        }
+        Ok(Pseudonyms { subject: subject.filter(|_| wants_subject), source: source.filter(|_| wants_source) })
+    }
+
+    pub(super) fn check_group(&self, joiner: &Joiner) -> Result<(), Refusal> {
+        let required = &self.policy.groups;
+        if required.is_empty() || joiner.groups.iter().flatten().any(|group| required.contains(group)) {
+            return Ok(());
+        }
+        Err(Refusal::NotInGroup { retry_at: self.next_phase_at() })
+    }
+
+    /// Whether a person whose newest ticket has ended may join again although they had their turn.
+    fn may_rejoin(&self, at: TicketIndex) -> bool {
+        let person = self.person(&self.queue.ticket_at(at));
+        let has_room = self.policy.rejoin && self.customers.booked_seats(person) < self.policy.max_seats;
+        (self.customers.lost_showing(person) || has_room) && !self.queue.is_removed(at)
+    }
+
+    /// Transfers the subject's place to the new ticket `to`. `None` if they have no place, and join at the back.
+    ///
+    /// A person who left may join again: the back of the queue is no advantage, and their seats count together.
+    /// One who booked, had their turn or missed it too often may do so only if the policy allows it or the venue
+    /// cancelled their showing. A visit is never transferred, because it may hold seats.
+    pub(super) fn transfer(
+        &self,
+        now: Timestamp,
+        subject: Hash,
+        to: Ticket,
+    ) -> Result<Option<TicketMoved>, Refusal> {
+        let Some((at, may_have_another)) = self.subjects.newest_ticket(&subject) else { return Ok(None) };
+        let (from, entry) = (self.queue.ticket_at(at), self.queue.entry(at));
+        let number = (entry.number > 0).then_some(entry.number);
+        let may_rejoin = entry.state.is_final() && self.may_rejoin(at);
+        let state = match entry.state {
+            TicketState::Inside => return Err(Refusal::InsideElsewhere),
+            state @ (TicketState::Done | TicketState::Spent) if !may_rejoin => {
+                return Err(Refusal::AlreadyServed { state });
+            }
+            _ if !may_have_another => {
+                return Err(Refusal::TooManyTickets { max_tickets: MAX_TICKETS.into() });
+            }
+            _ if may_rejoin => return Ok(None),
+            // Their payment arrived after they had left.
+            TicketState::Left if self.booked_seats(&from) > 0 => {
+                return Err(Refusal::AlreadyServed { state: TicketState::Done });
+            }
+            TicketState::Left => return Ok(None),
+            // The join shows that they are present.
+            TicketState::Away if number.is_some() => TicketState::Waiting,
+            TicketState::Away => TicketState::Lobby,
+            state => state,
+        };
+        Ok(Some(TicketMoved { at: now, from, to, number, state, subject }))
+    }
+}

@@ -1,0 +1,63 @@
+//! Cancellations and moves, which change the inventory and refunds as well as the booking.
+
+use usher_events::event::{BookingCancelled, BookingMoved};
+use usher_events::ids::{Actor, BookingId};
+use usher_events::states::SeatState;
+use usher_events::time::Timestamp;
+
+use crate::bookings::Cancellation;
+use crate::schedule::checks::check_text;
+use crate::{ApplyError, Decision, Opening, Refusal};
+
+impl Opening {
+    /// Refuses another person's booking as unknown, so that its existence is not revealed. Its owner may use any of
+    /// their tickets.
+    pub(crate) fn check_booking_access(&self, actor: &Actor, booking: BookingId) -> Result<(), Refusal> {
+        let owner = self.bookings.owner(booking)?;
+        match actor {
+            Actor::Visitor(ticket) if self.person(ticket) != self.person(&owner) => {
+                Err(Refusal::UnknownBooking)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    pub(crate) fn cancel(
+        &self,
+        now: Timestamp,
+        actor: &Actor,
+        request: &Cancellation<'_>,
+    ) -> Result<Decision, Refusal> {
+        request.block.map_or(Ok(()), |reason| check_text("block", reason))?;
+        self.check_booking_access(actor, request.booking)?;
+        self.bookings.cancel(now, actor, request, &self.inventory, &self.holds, &self.policy)
+    }
+
+    /// Cancels a booking of a cancelled showing, so that the shop refunds it.
+    pub(crate) fn call_off(&self, now: Timestamp, booking: BookingId) -> Result<Decision, Refusal> {
+        if self.bookings.next_to_cancel() != Some(booking) {
+            return Err(Refusal::NotDue);
+        }
+        self.cancel(now, &Actor::Timer("call-off"), &Cancellation { booking, seat: None, block: None })
+    }
+
+    // --- fold -------------------------------------------------------------
+
+    pub(crate) fn booking_cancelled(&mut self, event: &BookingCancelled) -> Result<(), ApplyError> {
+        let (showing, freed) = self.inventory.known_seats(&event.showing, &event.freed)?;
+        let state = if event.blocked.is_some() { SeatState::Blocked } else { SeatState::Free };
+        self.inventory.set_seats(showing, &freed, state, &self.policy);
+        self.returns.seats_cancelled(showing, &freed);
+        self.bookings.cancelled(event, &freed)?;
+        self.customers.seats_cancelled(self.person(&event.ticket), freed.len());
+        self.settlements.booking_cancelled(event);
+        Ok(())
+    }
+
+    pub(crate) fn booking_moved(&mut self, event: &BookingMoved) -> Result<(), ApplyError> {
+        let (showing, seats) = self.inventory.known_seats(&event.showing, &event.seats)?;
+        self.inventory.set_blocked(&event.showing, &event.left, event.blocked.is_some(), &self.policy)?;
+        self.inventory.set_seats(showing, &seats, SeatState::Booked, &self.policy);
+        self.bookings.moved(event, seats)
+    }
+}
