@@ -8,7 +8,7 @@
 
 use crate::event::{Event, RefundReason};
 use crate::plan::Showing;
-use crate::policy::Policy;
+use crate::policy::{Phase, Policy};
 
 /// The newest format: this build reads it and all before it. It goes up with
 /// the first event, or version of one, that the last release cannot read.
@@ -49,16 +49,19 @@ impl Event {
         let in_3 = |first, used| Needs { first, added: [None, Some(used)] };
         let in_both = |two, three| Needs { first: 1, added: [Some(two), Some(three)] };
         match self {
-            Self::OpeningScheduled(event) => in_both(
-                is_of_format_2(&event.policy)
-                    || event.plans.values().any(|plan| !plan.is_of_format_1())
-                    || !event.titles.is_empty()
-                    || event.showings.iter().any(needs_2),
-                is_of_format_3(&event.policy)
-                    || event.poster.is_some()
-                    || event.plans.values().any(|plan| !plan.details.ticket_types.is_empty())
-                    || event.showings.iter().any(needs_3),
-            ),
+            Self::OpeningScheduled(event) => {
+                let [policy_needs_2, policy_needs_3] = policy_needs(&event.policy);
+                in_both(
+                    policy_needs_2
+                        || event.plans.values().any(|plan| !plan.is_of_format_1())
+                        || !event.titles.is_empty()
+                        || event.showings.iter().any(needs_2),
+                    policy_needs_3
+                        || event.poster.is_some()
+                        || event.plans.values().any(|plan| !plan.details.ticket_types.is_empty())
+                        || event.showings.iter().any(needs_3),
+                )
+            }
             Self::OpeningRescheduled(event) => in_both(!event.titles.is_empty(), event.poster.is_some()),
             Self::PlanAdded(event) => {
                 in_both(!event.plan.is_of_format_1(), !event.plan.details.ticket_types.is_empty())
@@ -67,11 +70,11 @@ impl Event {
             Self::ShowingChanged(event) => in_3(2, needs_3(&event.showing)),
             Self::HallChanged(event) => in_3(2, needs_3(&event.showing)),
             Self::HouseSeatsReleased(event) => in_3(2, needs_3(&event.showing)),
-            Self::PolicyChanged(event) => in_both(
-                is_of_format_2(&event.policy)
-                    || event.changed.iter().any(|rule| RULES_OF_FORMAT_2.contains(&rule.as_str())),
-                is_of_format_3(&event.policy),
-            ),
+            Self::PolicyChanged(event) => {
+                let [policy_needs_2, policy_needs_3] = policy_needs(&event.policy);
+                let changes_2 = event.changed.iter().any(|rule| RULES_OF_FORMAT_2.contains(&rule.as_str()));
+                in_both(policy_needs_2 || changes_2, policy_needs_3)
+            }
             Self::SeatsUnblocked(event) => Needs { first: 1, added: [Some(event.by_hand), None] },
             Self::SeatsHeld(event) => in_3(1, !event.fares.is_empty()),
             Self::HoldSwapped(event) => in_3(1, !event.fares.is_empty()),
@@ -141,24 +144,58 @@ fn needs_3(showing: &Showing) -> bool {
 const RULES_OF_FORMAT_2: [&str; 5] =
     ["booking_names_seats", "sold_until_s", "only_while_seats_last", "books_again", "cancel_until_s"];
 
-/// Whether builds that read format 1 do not know a rule that is in force.
-fn is_of_format_2(policy: &Policy) -> bool {
-    let known = Policy::default();
-    policy.booking_names_seats
-        || policy.sold_until_s != known.sold_until_s
-        || policy.only_while_seats_last
-        || policy.books_again
-        || policy.cancel_until_s.is_some()
-}
-
-/// Whether builds that read format 2 do not know a rule that is in force.
-fn is_of_format_3(policy: &Policy) -> bool {
-    policy.max_payment_s.is_some()
-        || policy.max_per_source.is_some()
-        || policy.max_per_source_after_draw.is_some()
-        || policy.return_within_s.is_some()
-        || policy.waitlist_enter_within_s.is_some()
-        || policy.rejoin
-        || !policy.groups.is_empty()
-        || !policy.phases.is_empty()
+/// Whether a policy uses a rule that format 2 added, and one that format 3 added.
+///
+/// The patterns have no `..`, so a new field does not compile until it is assigned to a format. Older builds reject
+/// unknown fields, and would stop at the event.
+fn policy_needs(policy: &Policy) -> [bool; 2] {
+    let Policy {
+        // Format 1.
+        capacity: _,
+        admissions_per_minute: _,
+        enter_within_s: _,
+        stay_for_s: _,
+        hold_for_s: _,
+        max_extensions: _,
+        max_seats: _,
+        payment: _,
+        late_payment_grace_s: _,
+        away_after_s: _,
+        misses: _,
+        max_tickets: _,
+        no_single_seat: _,
+        wheelchair_until_s: _,
+        companion_with_wheelchair: _,
+        join: _,
+        // Format 2.
+        booking_names_seats,
+        sold_until_s,
+        only_while_seats_last,
+        books_again,
+        cancel_until_s,
+        // Format 3.
+        max_payment_s,
+        max_per_source,
+        max_per_source_after_draw,
+        return_within_s,
+        waitlist_enter_within_s,
+        rejoin,
+        groups,
+        phases,
+    } = policy;
+    let needs_2 = *booking_names_seats
+        || *sold_until_s != Policy::default().sold_until_s
+        || *only_while_seats_last
+        || *books_again
+        || cancel_until_s.is_some();
+    let needs_3 = max_payment_s.is_some()
+        || max_per_source.is_some()
+        || max_per_source_after_draw.is_some()
+        || return_within_s.is_some()
+        || waitlist_enter_within_s.is_some()
+        || *rejoin
+        || !groups.is_empty()
+        // Any phase needs format 3. The pattern catches a new field of `Phase`.
+        || phases.iter().any(|Phase { starts_at: _, join: _, groups: _, max_seats: _ }| true);
+    [needs_2, needs_3]
 }

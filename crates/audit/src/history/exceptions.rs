@@ -4,7 +4,7 @@
 //! groups in their claim.
 
 use usher_events::event::Event;
-use usher_events::policy::{Join, Payment, Policy};
+use usher_events::policy::{Join, Payment, Phase, Policy};
 use usher_events::time::Timestamp;
 
 use super::{Act, Booking, History, Hold, HoldChange, How, Moment};
@@ -17,6 +17,44 @@ pub(crate) struct Exception {
     /// When the booking relied on it.
     pub(crate) when: Moment,
 }
+
+// No `..`: a new rule does not compile until it is listed. If `exceptions` compares it and serialisation omits its
+// default, name it in `exception` in `why/booking.rs` too.
+const _: fn(Policy) = |policy| {
+    let Policy {
+        // Compared.
+        join: _,
+        rejoin: _,
+        stay_for_s: _,
+        books_again: _,
+        max_seats: _,
+        sold_until_s: _,
+        max_extensions: _,
+        hold_for_s: _,
+        max_payment_s: _,
+        late_payment_grace_s: _,
+        payment: _,
+        // Not compared.
+        capacity: _,
+        admissions_per_minute: _,
+        enter_within_s: _,
+        away_after_s: _,
+        misses: _,
+        max_tickets: _,
+        no_single_seat: _,
+        wheelchair_until_s: _,
+        companion_with_wheelchair: _,
+        booking_names_seats: _,
+        only_while_seats_last: _,
+        cancel_until_s: _,
+        max_per_source: _,
+        max_per_source_after_draw: _,
+        return_within_s: _,
+        waitlist_enter_within_s: _,
+        groups: _,
+        phases: _,
+    } = policy;
+};
 
 impl History {
     /// The policy in force at a moment. Unlike a time, a moment orders the events of one millisecond.
@@ -45,8 +83,9 @@ impl History {
         let opened = self.lobby_closed()?;
         let mut policy = self.policy_in_force(opened).filter(|_| opened <= when)?.clone();
         for phase in std::mem::take(&mut policy.phases).iter().filter(|phase| phase.starts_at <= when.at) {
-            policy.join = phase.join;
-            policy.max_seats = phase.max_seats.unwrap_or(policy.max_seats);
+            let Phase { starts_at: _, join, groups: _, max_seats } = phase;
+            policy.join = *join;
+            policy.max_seats = max_seats.unwrap_or(policy.max_seats);
         }
         Some(policy)
     }

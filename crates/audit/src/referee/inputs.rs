@@ -6,7 +6,7 @@
 use garde::Validate;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use usher_events::plan::{Plan, Showing, Titles};
-use usher_events::policy::{Join, Policy};
+use usher_events::policy::{Join, Phase, Policy};
 use usher_events::text;
 use usher_events::time::Timestamp;
 
@@ -81,24 +81,57 @@ impl Check<'_> {
 
     /// `before` has the phases that were announced already, which may be in the past by now.
     pub(super) fn policy(&mut self, policy: &Policy, before: &Policy) {
+        // No `..`: a new rule must be validated here, and the rule checker must verify that it was enforced.
+        let Policy {
+            join,
+            groups,
+            phases,
+            max_per_source,
+            max_per_source_after_draw,
+            only_while_seats_last,
+            return_within_s,
+            waitlist_enter_within_s,
+            // `validate` checks all that these require.
+            capacity: _,
+            admissions_per_minute: _,
+            enter_within_s: _,
+            stay_for_s: _,
+            hold_for_s: _,
+            max_extensions: _,
+            max_seats: _,
+            payment: _,
+            late_payment_grace_s: _,
+            away_after_s: _,
+            misses: _,
+            max_tickets: _,
+            no_single_seat: _,
+            wheelchair_until_s: _,
+            companion_with_wheelchair: _,
+            booking_names_seats: _,
+            sold_until_s: _,
+            books_again: _,
+            cancel_until_s: _,
+            max_payment_s: _,
+            rejoin: _,
+        } = policy;
         self.input(policy.validate().is_ok(), "a policy within the documented ranges");
-        let phases = policy.phases.iter().map(|phase| (phase.join, &phase.groups));
-        for (join, groups) in phases.chain([(policy.join, &policy.groups)]) {
-            self.require(join == Join::Claim || groups.is_empty(), "claims where groups are required");
+        let of_phases =
+            phases.iter().map(|Phase { join, groups, starts_at: _, max_seats: _ }| (join, groups));
+        for (join, groups) in of_phases.chain([(join, groups)]) {
+            self.require(*join == Join::Claim || groups.is_empty(), "claims where groups are required");
             groups.iter().for_each(|group| self.text(Some(group)));
         }
-        let is_higher = |after_draw| policy.max_per_source.is_some_and(|in_lobby| in_lobby <= after_draw);
+        let is_higher = |after_draw| max_per_source.is_some_and(|in_lobby| in_lobby <= after_draw);
         self.require(
-            policy.max_per_source_after_draw.is_none_or(is_higher),
+            max_per_source_after_draw.is_none_or(is_higher),
             "a limit per source that does not fall after the draw",
         );
         self.require(
-            policy.only_while_seats_last
-                || policy.return_within_s.or(policy.waitlist_enter_within_s).is_none(),
+            *only_while_seats_last || return_within_s.or(*waitlist_enter_within_s).is_none(),
             "`only_while_seats_last` for withheld returns and the waitlist",
         );
-        if !before.phases.ends_with(&policy.phases) {
-            let starts = policy.phases.iter().map(|phase| phase.starts_at);
+        if !before.phases.ends_with(phases) {
+            let starts = phases.iter().map(|phase| phase.starts_at);
             starts.clone().for_each(|start| self.date(start));
             let is_ordered = [self.at].into_iter().chain(starts).is_sorted_by(|one, next| one < next);
             self.require(is_ordered, "phases that are in the future and in order");

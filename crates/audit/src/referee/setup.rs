@@ -3,7 +3,7 @@
 use serde_json::Value;
 use usher_events::event::{Event, MessageChanged, OpeningRescheduled, OpeningScheduled, PolicyChanged};
 use usher_events::plan::Titles;
-use usher_events::policy::Policy;
+use usher_events::policy::{Phase, Policy};
 use usher_events::states::OpeningState;
 use usher_events::time::Timestamp;
 
@@ -107,10 +107,10 @@ impl Sale {
         if let Event::PolicyChanged(event) = event
             && check.by == By::Timer
         {
-            let announced = due.map(|(phase, later)| Policy {
-                join: phase.join,
-                groups: phase.groups.clone(),
-                max_seats: phase.max_seats.unwrap_or(policy.max_seats),
+            let announced = due.map(|(Phase { starts_at: _, join, groups, max_seats }, later)| Policy {
+                join: *join,
+                groups: groups.clone(),
+                max_seats: max_seats.unwrap_or(policy.max_seats),
                 phases: later.to_vec(),
                 ..policy.clone()
             });

@@ -18,11 +18,45 @@ pub(super) struct Change<'a> {
 }
 
 pub(super) fn settings(policy: &Policy) -> BTreeMap<String, Value> {
+    // No `..`: decide here how a new setting's default is reported. Also classify it in `changed_rules.rs` and
+    // `checks.rs`, which know settings by name.
+    let Policy {
+        // Events leave these out at their defaults, which do not mean "off".
+        join,
+        sold_until_s,
+        // These are always written, or left out only when off.
+        capacity: _,
+        admissions_per_minute: _,
+        enter_within_s: _,
+        stay_for_s: _,
+        hold_for_s: _,
+        max_extensions: _,
+        max_seats: _,
+        payment: _,
+        late_payment_grace_s: _,
+        away_after_s: _,
+        misses: _,
+        max_tickets: _,
+        no_single_seat: _,
+        wheelchair_until_s: _,
+        companion_with_wheelchair: _,
+        booking_names_seats: _,
+        only_while_seats_last: _,
+        books_again: _,
+        cancel_until_s: _,
+        max_payment_s: _,
+        max_per_source: _,
+        max_per_source_after_draw: _,
+        return_within_s: _,
+        waitlist_enter_within_s: _,
+        rejoin: _,
+        groups: _,
+        phases: _,
+    } = policy;
     let mut all: BTreeMap<String, Value> =
         serde_json::to_value(policy).and_then(serde_json::from_value).unwrap_or_default();
-    // Events leave these out at their defaults, which do not mean "off".
-    all.insert("join".to_owned(), json!(policy.join));
-    all.insert("sold_until_s".to_owned(), json!(policy.sold_until_s));
+    all.insert("join".to_owned(), json!(join));
+    all.insert("sold_until_s".to_owned(), json!(sold_until_s));
     all
 }
 
