@@ -2,39 +2,16 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod after;
 mod answer;
-mod availability;
-mod breaker;
-mod cache;
-mod chance;
-mod console;
-mod counts;
-mod draw;
-mod flow;
-mod halls;
-mod history;
-mod holds;
-mod left;
-mod listing;
-mod lists;
-mod only;
 mod openapi;
 mod openings;
-mod pace;
-mod policy;
-mod positions;
-mod rebuild_guard;
-mod rebuilds;
-mod report;
-mod sales;
-mod seat;
+mod queue;
 mod seats;
-mod spreadsheet;
+mod staff;
 mod state;
 mod status;
-mod tickets;
 mod updates;
+mod views;
 
 use axum::Router;
 use utoipa_axum::router::OpenApiRouter;
@@ -45,18 +22,18 @@ pub use state::{QueryConfig, QueryState, Readers};
 pub fn router(state: QueryState) -> (Router, utoipa::openapi::OpenApi) {
     let (router, mut openapi) = OpenApiRouter::new()
         .merge(openings::routes())
-        .merge(tickets::routes())
-        .merge(history::routes())
-        .merge(draw::routes())
+        .merge(queue::tickets::routes())
+        .merge(queue::history::routes())
+        .merge(queue::draw::routes())
         .merge(seats::routes())
-        .merge(holds::routes())
-        .merge(lists::routes())
-        .merge(seat::routes())
-        .merge(sales::routes())
-        .merge(report::routes())
-        .merge(console::routes())
-        .merge(flow::routes())
-        .merge(policy::routes())
+        .merge(seats::holds::routes())
+        .merge(staff::lists::routes())
+        .merge(staff::seat::routes())
+        .merge(staff::sales::routes())
+        .merge(staff::report::routes())
+        .merge(staff::console::routes())
+        .merge(staff::flow::routes())
+        .merge(openings::policy::routes())
         .merge(updates::routes())
         .with_state(state)
         .split_for_parts();

@@ -1,5 +1,8 @@
 //! The openings and their status.
 
+pub(crate) mod listing;
+pub(crate) mod policy;
+
 use std::collections::BTreeMap;
 
 use axum::extract::State;
@@ -15,15 +18,15 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::After;
 use crate::answer::Ready;
-use crate::breaker;
-use crate::cache::{LIFETIME, Wanted};
-use crate::halls::{ShowingDocument, Showings};
-use crate::listing::{ListQuery, OpeningsDocument};
-use crate::only::Only;
+use crate::openings::listing::{ListQuery, OpeningsDocument};
+use crate::seats::only::Only;
 use crate::state::QueryState;
 use crate::status::StatusDocument;
+use crate::status::halls::{ShowingDocument, Showings};
+use crate::views::after::After;
+use crate::views::breaker;
+use crate::views::cache::{LIFETIME, Wanted};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(openings)).routes(routes!(status)).routes(routes!(showings))

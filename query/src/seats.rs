@@ -1,5 +1,8 @@
 //! The seat map of a showing, and the halls.
 
+pub(crate) mod holds;
+pub(crate) mod only;
+
 use std::sync::{Arc, OnceLock};
 
 use axum::extract::State;
@@ -20,11 +23,11 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::{Ready, once};
-use crate::cache::{Cached, Wanted};
-use crate::halls::read_bookings;
 use crate::state::{Document, QueryState, away};
+use crate::status::halls::read_bookings;
+use crate::views::after::{After, Views};
+use crate::views::cache::{Cached, Wanted};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(seats)).routes(routes!(plan))

@@ -22,20 +22,20 @@ use usher_projector::queue::QueueReader;
 use usher_projector::store::{Changed, ViewError};
 
 use crate::answer::Ready;
-use crate::availability::Availability;
-use crate::breaker::{self, Breaker};
-use crate::cache::Cache;
-use crate::draw::Cohorts;
-use crate::halls::Notes;
-use crate::left::Reserved;
-use crate::listing::Lists;
-use crate::positions::Positions;
-use crate::rebuild_guard::{self, RebuildGuard};
-use crate::rebuilds::Rebuilds;
-use crate::sales::Sales;
+use crate::openings::listing::Lists;
+use crate::queue::draw::Cohorts;
 use crate::seats::Shown;
+use crate::staff::sales::Sales;
+use crate::status::availability::Availability;
+use crate::status::halls::Notes;
+use crate::status::sold_out::Reserved;
 use crate::status::{Line, Status};
 use crate::updates::Hub;
+use crate::views::breaker::{self, Breaker};
+use crate::views::cache::Cache;
+use crate::views::positions::Positions;
+use crate::views::rebuild_guard::{self, RebuildGuard};
+use crate::views::rebuilds::Rebuilds;
 
 /// The settings of queries.
 #[derive(Debug, Clone, Copy)]

@@ -1,7 +1,11 @@
 //! An opening's status: the one document that a million pollers share.
 
+pub(crate) mod availability;
+pub(crate) mod counts;
+pub(crate) mod halls;
 mod inventory;
 mod polling;
+pub(crate) mod sold_out;
 
 use std::hash::{DefaultHasher, Hasher};
 use std::sync::{Arc, OnceLock};
@@ -24,11 +28,11 @@ use utoipa::ToSchema;
 use self::inventory::Inventory;
 use self::polling::{POLL_JITTER, poll_after_ms, poll_within_ms};
 use crate::answer::{Ready, once};
-use crate::cache::{Cached, Wanted};
-use crate::chance;
-use crate::halls::{Halls, Known, ShowingDocument, Showings};
-use crate::pace::Pace;
+use crate::queue::chance;
+use crate::queue::pace::Pace;
 use crate::state::{QueryState, away};
+use crate::status::halls::{Halls, Known, ShowingDocument, Showings};
+use crate::views::cache::{Cached, Wanted};
 
 /// A status with more showings is always compact.
 const MAX_LISTED: usize = 500;

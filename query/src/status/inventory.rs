@@ -7,10 +7,10 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use crate::after::Views;
-use crate::halls::Halls;
-use crate::left::OnlyReserved;
 use crate::state::QueryState;
+use crate::status::halls::Halls;
+use crate::status::sold_out::OnlyReserved;
+use crate::views::after::Views;
 
 /// Seat counts and showings.
 #[derive(Debug, Clone, Default)]

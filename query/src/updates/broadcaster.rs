@@ -14,10 +14,10 @@ use usher_log::Partition;
 
 use super::hub::Topic;
 use super::stream::{First, Said, SeatsAt, Stream};
-use crate::after::Views;
-use crate::cache::Wanted;
 use crate::seats::{Shown, changes_since, no_changes};
 use crate::state::{Parts, QueryState, missing};
+use crate::views::after::Views;
+use crate::views::cache::Wanted;
 
 /// A status is told so often at most.
 const STATUS_EVERY: Duration = Duration::from_secs(1);

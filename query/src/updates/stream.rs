@@ -11,7 +11,7 @@ use tokio::time::Instant;
 use usher_log::record::Offset;
 
 use super::event::{Id, event};
-use crate::halls::SURE_EVERY;
+use crate::status::halls::SURE_EVERY;
 
 /// The most events that a reader may be behind before it is dropped.
 const MOST_BEHIND: usize = 64;

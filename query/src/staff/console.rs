@@ -18,9 +18,9 @@ use usher_projector::progress::Progress;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::json;
 use crate::state::{QueryState, away};
+use crate::views::after::{After, Views};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(console)).routes(routes!(acts)).routes(routes!(views))

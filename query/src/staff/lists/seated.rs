@@ -11,7 +11,7 @@ use usher_projector::store::AsOf;
 use utoipa::ToSchema;
 
 use super::Found;
-use crate::spreadsheet::{self, Decimal};
+use crate::staff::spreadsheet::{self, Decimal};
 use crate::state::QueryState;
 
 /// Seats of a showing.

@@ -18,11 +18,11 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::only::ByShowing;
-use crate::sales::{SalesTotal, ShowingSales};
+use crate::seats::only::ByShowing;
+use crate::staff::sales::{SalesTotal, ShowingSales};
 use crate::state::{QueryState, away};
+use crate::views::after::{After, Views};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(report))

@@ -9,9 +9,9 @@ use usher_projector::page::{Page, Paging};
 use utoipa::{IntoParams, ToSchema};
 
 use super::{Column, Found, List};
-use crate::after::Views;
-use crate::spreadsheet::cell;
+use crate::staff::spreadsheet::cell;
 use crate::state::QueryState;
+use crate::views::after::Views;
 
 /// Visitor filters.
 #[derive(Debug, Default, Deserialize, IntoParams)]

@@ -19,10 +19,10 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::cache::Wanted;
 use crate::state::{QueryState, away};
+use crate::views::after::{After, Views};
+use crate::views::cache::Wanted;
 
 /// Of so many tickets whose places went from one to the next all is told.
 const PLACES: usize = 8;

@@ -25,12 +25,12 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use self::figures::{CategoryFigures, DoorFigures, Figures, by_category};
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::cache::{Cached, Wanted};
-use crate::halls::read_bookings;
-use crate::only::{ByShowing, Only};
+use crate::seats::only::{ByShowing, Only};
 use crate::state::{QueryState, away};
+use crate::status::halls::read_bookings;
+use crate::views::after::{After, Views};
+use crate::views::cache::{Cached, Wanted};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(sales))

@@ -8,7 +8,7 @@ use usher_http::problem::Problem;
 use usher_projector::page::{Page, Paging};
 
 use super::{FILE_PAGE, List, next};
-use crate::spreadsheet::Decimal;
+use crate::staff::spreadsheet::Decimal;
 use crate::state::{QueryState, away};
 
 /// A workbook cannot be streamed, so its rows are in memory at once.

@@ -12,8 +12,8 @@ use usher_log::Partition;
 use usher_projector::repair::{Generation, POLL_INTERVAL, Repair};
 use usher_projector::store::Store;
 
-use crate::after::Views;
 use crate::state::{Parts, QueryState};
+use crate::views::after::Views;
 
 /// Which views are being rebuilt.
 #[derive(Debug)]

@@ -13,10 +13,10 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::cache::Wanted;
 use crate::state::QueryState;
+use crate::views::after::{After, Views};
+use crate::views::cache::Wanted;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(policy))

@@ -14,11 +14,11 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use utoipa::ToSchema;
 
-use crate::after::After;
 use crate::answer::Ready;
-use crate::cache::{Cached, LIFETIME, Slot, Wanted};
 use crate::state::{QueryState, away};
 use crate::status::{Status, StatusDocument, is_rehearsal};
+use crate::views::after::After;
+use crate::views::cache::{Cached, LIFETIME, Slot, Wanted};
 
 /// The most openings on a page.
 const LARGEST_PAGE: usize = 100;

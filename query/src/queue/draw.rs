@@ -24,11 +24,11 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::{Ready, json};
-use crate::cache::Wanted;
 use crate::openapi::Binary;
 use crate::state::{Document, QueryState, away};
+use crate::views::after::{After, Views};
+use crate::views::cache::Wanted;
 
 pub(crate) use cohorts::Cohorts;
 use cohorts::{Cohort, Inclusion, Roots};

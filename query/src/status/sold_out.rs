@@ -13,9 +13,9 @@ use usher_http::problem::Problem;
 use usher_log::Partition;
 use usher_log::record::Offset;
 
-use crate::cache::{Cached, Wanted};
-use crate::halls::{Halls, read_bookings};
 use crate::state::{QueryState, away};
+use crate::status::halls::{Halls, read_bookings};
+use crate::views::cache::{Cached, Wanted};
 
 /// The seats of a plan that are not for everybody. A plan never changes.
 pub(crate) type Reserved = Arc<BTreeMap<SeatId, SeatKind>>;

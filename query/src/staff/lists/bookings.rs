@@ -11,7 +11,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::seated::Seated;
 use super::{Column, Found, List};
-use crate::spreadsheet::{cell, time};
+use crate::staff::spreadsheet::{cell, time};
 use crate::state::QueryState;
 
 /// Booking filters.

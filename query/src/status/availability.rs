@@ -15,12 +15,12 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 
 use crate::answer::{Ready, once};
-use crate::breaker;
-use crate::cache::{Cached, LIFETIME, Wanted};
-use crate::halls::Showings;
-use crate::only::Only;
 use crate::openings::ShowingsDocument;
+use crate::seats::only::Only;
 use crate::state::QueryState;
+use crate::status::halls::Showings;
+use crate::views::breaker;
+use crate::views::cache::{Cached, LIFETIME, Wanted};
 
 /// The response, and what the next one can reuse.
 #[derive(Debug)]

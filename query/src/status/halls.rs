@@ -21,9 +21,9 @@ use usher_projector::queue::HallChanges;
 use usher_projector::store::AsOf;
 use utoipa::ToSchema;
 
-use crate::cache::{Cached, Wanted};
-use crate::counts::Counts;
 use crate::state::{QueryState, away};
+use crate::status::counts::Counts;
+use crate::views::cache::{Cached, Wanted};
 
 /// The booking view is asked so often whatever is noted: notes may be missing
 /// while their projection stands still.

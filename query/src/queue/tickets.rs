@@ -14,12 +14,12 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::cache::Wanted;
-use crate::pace::Eta;
+use crate::queue::pace::Eta;
 use crate::state::{QueryState, away};
 use crate::status::Status;
+use crate::views::after::{After, Views};
+use crate::views::cache::Wanted;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(ticket))

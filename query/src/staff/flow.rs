@@ -16,12 +16,12 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::cache::Wanted;
-use crate::pace::{Eta, Pace};
+use crate::queue::pace::{Eta, Pace};
 use crate::state::{QueryState, away};
 use crate::status::Status;
+use crate::views::after::{After, Views};
+use crate::views::cache::Wanted;
 
 /// Whose turn is expected in about so long is watched: soon enough to be
 /// compared, and late enough to be a guess.

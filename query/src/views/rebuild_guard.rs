@@ -10,8 +10,8 @@ use usher_log::Partition;
 use usher_log::record::Offset;
 use usher_projector::progress::Progress;
 
-use crate::after::Views;
 use crate::state::Parts;
+use crate::views::after::Views;
 
 /// How often to look how far the views are, and how often while one is filled.
 const LOOK_EVERY: Duration = Duration::from_secs(1);

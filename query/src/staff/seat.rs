@@ -16,13 +16,13 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::cache::Wanted;
-use crate::lists::bookings::{Bookings, ListedBooking};
-use crate::lists::first;
-use crate::lists::holds::{Holds, ListedHold};
+use crate::staff::lists::bookings::{Bookings, ListedBooking};
+use crate::staff::lists::first;
+use crate::staff::lists::holds::{Holds, ListedHold};
 use crate::state::{QueryState, away};
+use crate::views::after::{After, Views};
+use crate::views::cache::Wanted;
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(seat))

@@ -9,7 +9,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::seated::Seated;
 use super::{Column, Found, List};
-use crate::spreadsheet::{cell, time};
+use crate::staff::spreadsheet::{cell, time};
 use crate::state::QueryState;
 
 /// Refund filters.

@@ -19,10 +19,10 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::lists::bookings::CameInDocument;
+use crate::staff::lists::bookings::CameInDocument;
 use crate::state::{QueryState, away};
+use crate::views::after::{After, Views};
 
 pub(crate) fn routes() -> OpenApiRouter<QueryState> {
     OpenApiRouter::new().routes(routes!(hold)).routes(routes!(booking))

@@ -27,10 +27,10 @@ use usher_projector::store::{self, ViewError};
 use utoipa::IntoParams;
 
 pub(crate) use self::routes::routes;
-use crate::after::{After, Views};
 use crate::answer::json;
-use crate::spreadsheet::{self, Decimal};
+use crate::staff::spreadsheet::{self, Decimal};
 use crate::state::{QueryState, away};
+use crate::views::after::{After, Views};
 
 /// The most rows on a page.
 const LARGEST_PAGE: usize = 1_000;

@@ -1,0 +1,9 @@
+//! Staff routes: the dashboard, sales figures, reports and lists.
+
+pub(crate) mod console;
+pub(crate) mod flow;
+pub(crate) mod lists;
+pub(crate) mod report;
+pub(crate) mod sales;
+pub(crate) mod seat;
+pub(crate) mod spreadsheet;
