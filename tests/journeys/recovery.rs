@@ -2,7 +2,10 @@
 
 mod bad_record;
 mod keys;
+pub(crate) mod moving;
 mod refusals;
+pub(crate) mod restored_views;
+pub(crate) mod second_region;
 mod site;
 
 use std::collections::BTreeSet;
@@ -11,11 +14,11 @@ use std::fs;
 use usher_backup::inventory;
 
 use self::site::{Site, blocks};
-use crate::machine;
-use crate::process::until;
-use crate::released::{check_serve, released, unpack, unpack_serve};
-use crate::servers::Deployment;
-use crate::topic::Admin;
+use crate::failures::topic::Admin;
+use crate::releases::released::{check_serve, released, unpack, unpack_serve};
+use crate::support::machine;
+use crate::support::process::until;
+use crate::support::servers::Deployment;
 
 const BACKUP: &str = "docs/backup.md";
 const OPERATIONS: &str = "docs/operations.md";
@@ -42,7 +45,7 @@ async fn every_table_is_backed_up_or_a_known_cache() {
     assert_eq!(
         tables.lines().collect::<BTreeSet<_>>(),
         known,
-        "add a new table to crates/backup/src/inventory.rs or CACHE_TABLES"
+        "add a new table to tools/backup/src/inventory.rs or CACHE_TABLES"
     );
 }
 
@@ -56,10 +59,7 @@ async fn every_file_is_backed_up_or_a_known_cache() {
     site.run("export USHER_LOG__PARTITIONS=4");
     site.serve().await.stop().await;
     for name in site.run("ls -A data").lines() {
-        assert!(
-            inventory::files().any(|known| known == name),
-            "add {name} to crates/backup/src/inventory.rs"
-        );
+        assert!(inventory::files().any(|known| known == name), "add {name} to tools/backup/src/inventory.rs");
     }
     site.run("usher log copy --from data --to all.usher; usher log copy --from all.usher --to restored");
     for item in inventory::STATE {
@@ -105,7 +105,7 @@ async fn lost_state_is_restored_even_after_usher_has_started_without_it() {
     let data = unpack_serve(&release, &site.path(""));
     site.run(&back_up);
     site.run("export USHER_LOG__PARTITIONS=4; find data -mindepth 1 ! -name log.usher -delete");
-    site.set(crate::shop::Shop::open().await.setting());
+    site.set(crate::support::shop::Shop::open().await.setting());
     site.serve().await.stop().await;
     site.refuses(&repair, "draw.key, probably generated after the loss");
     site.run("rm data/draw.key");
@@ -248,7 +248,7 @@ async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
     let [back_up, _] = blocks(BACKUP, "Backing up Kafka");
     site.run(&back_up);
     Admin::of(&place).set(&[("retention.ms", "604800000")]).await;
-    crate::outages::complains(roles.command(), "topic").await;
+    crate::failures::outages::complains(roles.command(), "topic").await;
     let [repair] = blocks(OPERATIONS, "503 `log-endangered`");
     site.run(&repair);
     // Its key changes are in the log, but not in the backup.

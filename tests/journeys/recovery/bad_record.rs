@@ -9,10 +9,10 @@ use uuid::Uuid;
 
 use super::OPERATIONS;
 use super::site::{Site, blocks};
-use crate::crowd::{Doors, Visitor};
-use crate::machine;
-use crate::process::until;
-use crate::servers::Deployment;
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::until;
+use crate::support::servers::Deployment;
 
 /// Appends a hold of a seat that does not exist, and returns its offset.
 async fn append_bad_hold(place: &Deployment, visitor: &Visitor) -> u64 {

@@ -5,12 +5,12 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use super::site::{Running, Site, blocks};
-use crate::crowd::Visitor;
-use crate::machine;
-use crate::own_redis::free_port;
-use crate::process::{OPERATOR_KEY, Process, until};
-use crate::released::{CLAIM_OF_ANN, play, with_claims};
-use crate::servers::Deployment;
+use crate::releases::released::{CLAIM_OF_ANN, play, with_claims};
+use crate::support::crowd::Visitor;
+use crate::support::machine;
+use crate::support::own_redis::free_port;
+use crate::support::process::{OPERATOR_KEY, Process, until};
+use crate::support::servers::Deployment;
 
 async fn status(instance: &Process, key: &str) -> u16 {
     let request = reqwest::Client::new().get(format!("{}/v1/vitals", instance.url()));

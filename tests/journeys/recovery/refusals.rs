@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::site::Site;
-use crate::machine;
+use crate::support::machine;
 
 /// Leaves `1.usher` (full), `2.usher` to `4.usher` (incremental), and `data`. Each backup has an
 /// opening in another partition, except for the last, which has nothing new.

@@ -5,10 +5,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::crowd::Doors;
-use crate::process::{OPERATOR_KEY, Process, binary};
-use crate::servers::Deployment;
-use crate::smoke::{Smoke, Target};
+use crate::setup::smoke::{Smoke, Target};
+use crate::support::crowd::Doors;
+use crate::support::process::{OPERATOR_KEY, Process, binary};
+use crate::support::servers::Deployment;
 
 /// The shell blocks under a heading, which must have exactly `N`.
 pub(super) fn blocks<const N: usize>(page: &str, heading: &str) -> [String; N] {

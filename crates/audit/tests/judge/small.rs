@@ -28,7 +28,7 @@ use usher_events::ids::{Actor, Ticket};
 use usher_log::record::StoredRecord;
 use usher_opening::Command;
 
-use crate::house::{House, evening, seats, shop, staff};
+use super::house::{House, evening, seats, shop, staff};
 
 pub(crate) struct Small {
     pub(crate) log: Vec<StoredRecord>,

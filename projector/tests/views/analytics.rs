@@ -1,0 +1,7 @@
+//! The history and analytics projections.
+
+pub(crate) mod analysts;
+pub(crate) mod deferred;
+pub(crate) mod duplicates;
+pub(crate) mod numbers;
+pub(crate) mod outcomes;

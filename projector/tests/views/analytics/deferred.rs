@@ -1,0 +1,90 @@
+//! History and analytics fall behind during a stampede, and catch up afterwards.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Instant;
+
+use async_trait::async_trait;
+use tokio_util::sync::CancellationToken;
+use usher_log::record::{Offset, Record};
+use usher_log::{Log, LogReader, Partition, ReadError, ReportSink};
+use usher_projector::analytics::PostgresAnalytics;
+use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::history::postgres::PostgresHistory;
+use usher_projector::progress::{ProgressReader, StoredProgress, keep_ends};
+use usher_projector::store::Store;
+
+use crate::contents::every_event::every_event;
+use crate::support::history::{PARTITION, records};
+use crate::support::servers::{PostgresDatabase, RedisCorner};
+use crate::support::stage::{Disk, caught_up, start, until};
+
+/// A log whose end runs ahead by 10,000 records a second during a stampede, so that the
+/// test does not depend on how fast this machine can write them.
+struct Crowded {
+    disk: Disk,
+    created_at: Instant,
+    has_stampede: AtomicBool,
+}
+
+#[async_trait]
+impl Log for Crowded {
+    fn append(&self, partition: Partition, records: Vec<Record>, reports: &ReportSink) {
+        Log::append(&self.disk, partition, records, reports);
+    }
+
+    fn read(&self, partition: Partition, from: Offset) -> Box<dyn LogReader> {
+        self.disk.read(partition, from)
+    }
+
+    async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
+        let crowd = 10 * self.created_at.elapsed().as_millis() as u64;
+        Ok(self.disk.end(partition).await?
+            + if self.has_stampede.load(Ordering::Relaxed) { crowd } else { 0 })
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_history_and_analytics_wait_for_a_stampede_to_pass_and_then_they_catch_up() {
+    let (redis, database) = (RedisCorner::new(), PostgresDatabase::new().await);
+    let records = records(&every_event().0);
+    let (before, during) = records.split_at(10);
+    let crowded =
+        Arc::new(Crowded { disk: Disk::new(), created_at: Instant::now(), has_stampede: false.into() });
+    crowded.disk.append(before).await;
+    let log: Arc<dyn Log> = crowded.clone();
+    let stores: Vec<Arc<dyn Store>> = vec![
+        Arc::new(redis.queues()),
+        Arc::new(PostgresBookings::new(database.pool.clone())),
+        Arc::new(PostgresHistory::new(database.pool.clone())),
+        Arc::new(PostgresAnalytics::new(database.pool.clone())),
+    ];
+    let (for_the_sale, deferrable) = stores.split_at(2);
+    let stop = CancellationToken::new();
+    let keeping = tokio::spawn(keep_ends(Arc::clone(&log), 1, stores.clone(), stop.clone()));
+    let projections = start(&log, stores.clone(), &Arc::default());
+    until("the views being caught up", async || projections.caught_up()).await;
+    let progress = StoredProgress { queues: redis.queues(), pool: database.pool.clone() };
+    let deferred = async || progress.deferred(PARTITION).await.unwrap();
+
+    crowded.has_stampede.store(true, Ordering::Relaxed);
+    until("the deferral", async || deferred().await == ["analytics", "history"]).await;
+    until("its report", async || projections.deferred().len() == 2).await;
+    crowded.disk.append(during).await;
+    for store in for_the_sale {
+        until("the log's end", async || store.position(PARTITION).await.unwrap() == records.len() as u64)
+            .await;
+    }
+    for store in deferrable {
+        assert_eq!(store.position(PARTITION).await.unwrap(), before.len() as u64);
+    }
+
+    crowded.has_stampede.store(false, Ordering::Relaxed);
+    caught_up(&log, &stores).await;
+    assert!(projections.deferred().is_empty());
+    until("the end of the deferral", async || deferred().await.is_empty()).await;
+    projections.stop().await;
+    stop.cancel();
+    keeping.await.unwrap();
+    database.remove().await;
+}

@@ -1,0 +1,235 @@
+//! What analysts read of an evening whose every number is known by hand: see
+//! `crates/audit/tests/judge/small.rs`.
+
+use serde_json::{Value, json};
+use sqlx::AssertSqlSafe;
+use usher_audit::judge::{Judge, Seen};
+use usher_audit::tables::{Cell, Recorded, Table};
+use usher_events::time::Timestamp;
+use usher_log::record::StoredRecord;
+use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
+use usher_projector::judge::judge;
+use usher_projector::progress::Ends;
+use usher_projector::store::{Checkpoint, Store};
+
+use crate::contents::every_event::every_event;
+use crate::support::history::records;
+use crate::support::servers::PostgresDatabase;
+use crate::support::small::played;
+
+pub(crate) async fn rows(database: &PostgresDatabase, query: &str) -> Vec<Value> {
+    let query = format!("SELECT to_jsonb(v) FROM ({query}) v");
+    sqlx::query_scalar(AssertSqlSafe(query)).fetch_all(&database.pool).await.unwrap()
+}
+
+/// Applies a log to all projections of the schema, in steps of so many records.
+pub(crate) async fn project(database: &PostgresDatabase, log: &[StoredRecord], size: usize) {
+    let pool = || database.pool.clone();
+    let stores: [&dyn Store; 3] =
+        [&PostgresAnalytics::new(pool()), &PostgresSeatEvents::new(pool()), &PostgresOutcomes::new(pool())];
+    for store in stores {
+        let mut checkpoint = Checkpoint::default();
+        for records in log.chunks(size) {
+            let batch = judge(0, checkpoint, records).batch;
+            checkpoint = batch.to;
+            store.apply(&batch).await.unwrap();
+        }
+    }
+}
+
+/// The evening, in steps of so many records.
+async fn projected(size: usize) -> PostgresDatabase {
+    let database = PostgresDatabase::new().await;
+    project(&database, &played().log, size).await;
+    database
+}
+
+#[tokio::test]
+async fn a_view_of_visitors_reports_the_lag_of_analytics_when_the_other_projections_are_current() {
+    let (database, log) = (PostgresDatabase::new().await, played().log);
+    let pool = || database.pool.clone();
+    let batch = |records| judge(0, Checkpoint::default(), records).batch;
+    PostgresAnalytics::new(pool()).apply(&batch(&log[..log.len() - 3])).await.unwrap();
+    PostgresOutcomes::new(pool()).apply(&batch(&log)).await.unwrap();
+    let seat_events = PostgresSeatEvents::new(pool());
+    seat_events.apply(&batch(&log)).await.unwrap();
+    seat_events.keep_ends(&Ends { offsets: vec![log.len() as u64], at: Timestamp::now() }).await.unwrap();
+    for view in ["visitors_v1", "waiting_v1", "evenings_v1", "estimates_v1"] {
+        let lag = rows(&database, &format!("SELECT DISTINCT behind FROM analytics.{view}")).await;
+        assert_eq!(lag, [json!({"behind": 3})], "{view}");
+    }
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn every_number_is_that_of_the_opening() {
+    for size in [1, 7, 1_000] {
+        let database = projected(size).await;
+        let sales = "SELECT category, currency, seats, sold, revenue, rehearsal FROM analytics.sales_v1";
+        assert_eq!(
+            rows(&database, sales).await,
+            [
+                json!({"category": "Floor", "currency": "KRW", "seats": 5, "sold": 4, "revenue": 44_000, "rehearsal": false})
+            ]
+        );
+        let holds = "SELECT seats, outcome, booked, cancelled, refund, duration_s FROM analytics.holds_v2 ORDER BY held_at, seats";
+        let hold = |seats: &[&str], outcome, booked, cancelled, refund: Value, duration_s| {
+            json!({"seats": seats, "outcome": outcome, "booked": booked, "cancelled": cancelled, "refund": refund,
+                   "duration_s": duration_s})
+        };
+        assert_eq!(
+            rows(&database, holds).await,
+            [
+                hold(&["A1", "A2"], "booked", 2, 0, Value::Null, 20.0),
+                hold(&["A3"], "booked_late", 1, 0, json!("already-booked"), 65.0),
+                hold(&["A4"], "released", 0, 0, Value::Null, 20.0),
+                hold(&["A4", "A5"], "booked", 1, 1, Value::Null, 30.0),
+            ]
+        );
+        let wanted = "SELECT seat, holds, refusals, taken_after_s FROM analytics.wanted_v1 ORDER BY seat";
+        let seat = |seat, holds, refusals, after| json!({"seat": seat, "holds": holds, "refusals": refusals, "taken_after_s": after});
+        assert_eq!(
+            rows(&database, wanted).await,
+            [
+                seat("A1", 1, 0, 10),
+                seat("A2", 1, 0, 10),
+                seat("A3", 1, 1, 40),
+                seat("A4", 2, 0, 40),
+                seat("A5", 1, 0, 90)
+            ]
+        );
+        let waiting = "SELECT sum(came) AS came, sum(called) AS called, round(max(p99_s)) AS most FROM analytics.waiting_v1";
+        assert_eq!(rows(&database, waiting).await, [json!({"came": 6, "called": 6, "most": 100})]);
+        let called =
+            "SELECT seat, zone, \"row\", number, amount FROM analytics.seats_v1 ORDER BY seat LIMIT 1";
+        assert_eq!(
+            rows(&database, called).await,
+            [json!({"seat": "A1", "zone": "", "row": "A", "number": "1", "amount": 11_000})]
+        );
+        let changes = "SELECT what FROM analytics.changes_v1 ORDER BY at";
+        let what = ["OpeningScheduled", "OpeningOpened", "OpeningPaused", "OpeningResumed", "OpeningClosed"];
+        assert_eq!(rows(&database, changes).await, what.map(|what| json!({"what": what})));
+        let sold =
+            "SELECT category, booked, cancelled, sold, seats FROM analytics.sell_through_v2 ORDER BY minute";
+        let minute = |booked, cancelled, sold| json!({"category": "Floor", "booked": booked, "cancelled": cancelled, "sold": sold, "seats": 5});
+        assert_eq!(rows(&database, sold).await, [minute(2, 0, 2), minute(1, 0, 3), minute(2, 1, 4)]);
+        let evening = "SELECT came, called, buyers, seats, sold, mostly_sold_after_s AS mostly, paused_s AS paused, rules_changed AS rules FROM analytics.evenings_v1";
+        assert_eq!(
+            rows(&database, evening).await,
+            [
+                json!({"came": 6, "called": 6, "buyers": 3, "seats": 5, "sold": 4, "mostly": 120.0, "paused": 30.0, "rules": 0})
+            ]
+        );
+        let seen = Ends { offsets: vec![played().log.len() as u64 + 2], at: Timestamp::now() };
+        PostgresSeatEvents::new(database.pool.clone()).keep_ends(&seen).await.unwrap();
+        let opening =
+            "SELECT title, rehearsal, behind, rules ->> 'capacity' AS capacity FROM analytics.openings_v1";
+        assert_eq!(
+            rows(&database, opening).await,
+            [json!({"title": "Northern Lights", "rehearsal": false, "behind": 2, "capacity": "2"})]
+        );
+        database.remove().await;
+    }
+}
+
+/// What an export is made from, for a log with one opening.
+pub(crate) fn recorded(log: &[StoredRecord]) -> Recorded {
+    let (mut judge, mut recorded) = (Judge::new(None, Vec::new()), Recorded::default());
+    for stored in log {
+        if let Seen::Counted(counted) = judge.see(0, stored).unwrap() {
+            recorded.see(&counted);
+        }
+    }
+    recorded
+}
+
+/// As the views say it: JSON is no text there, and a time has an offset.
+fn value(cell: Cell) -> Value {
+    match cell {
+        Cell::None => Value::Null,
+        Cell::Yes(yes) => yes.into(),
+        Cell::Whole(number) => json!(number as f64),
+        Cell::Decimal(number) => number.into(),
+        Cell::Text(text) if text.starts_with('{') => serde_json::from_str(&text).unwrap(),
+        Cell::Text(text) => text.into(),
+        Cell::Time(at) => json!({"at": at}),
+        Cell::List(all) => all.into(),
+    }
+}
+
+fn row_of_view(row: Value) -> Vec<(String, Value)> {
+    let Value::Object(row) = row else { panic!("{row}") };
+    let value = |value: Value| match value {
+        Value::Number(number) => json!(number.as_f64()),
+        Value::String(text) => {
+            Timestamp::parse_rfc3339(&text).map_or(Value::String(text), |at| json!({"at": at}))
+        }
+        other => other,
+    };
+    row.into_iter().filter(|(name, _)| name != "behind").map(|(name, was)| (name, value(was))).collect()
+}
+
+#[tokio::test]
+async fn an_export_says_what_the_views_say() {
+    let (database, recorded) = (projected(1_000).await, recorded(&played().log));
+    assert_exported(&database, recorded.tables(), "").await;
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn an_export_says_the_same_of_seats_after_halls_changed_and_a_booking_moved() {
+    let (log, database) = (records(&every_event().0), PostgresDatabase::new().await);
+    project(&database, &log, 100).await;
+    // Not the holds: an export does not name seats that their hall has no more.
+    let of_seats = ["seats_v1", "sales_v1", "sell_through_v2", "changes_v1"];
+    assert_exported(&database, recorded(&log).tables().filter(|table| of_seats.contains(&table.name)), "")
+        .await;
+    database.remove().await;
+}
+
+/// Compares each table with its view, and returns the views' rows.
+pub(crate) async fn assert_exported(
+    database: &PostgresDatabase,
+    tables: impl IntoIterator<Item = Table<'_>>,
+    case: &str,
+) -> Vec<Value> {
+    let mut all = Vec::new();
+    for table in tables {
+        let names = table.columns.iter().map(|(name, _)| (*name).to_owned());
+        let sorted = |mut rows: Vec<Vec<(String, Value)>>| {
+            rows.iter_mut().for_each(|row| row.sort_by(|a, b| a.0.cmp(&b.0)));
+            rows.sort_by_key(|row| format!("{row:?}"));
+            rows
+        };
+        let exported =
+            table.rows.map(|row| names.clone().zip(row.into_iter().map(value)).collect()).collect();
+        let viewed = rows(database, &format!("SELECT * FROM analytics.{}", table.name)).await;
+        all.extend(viewed.clone());
+        let (exported, viewed) = (sorted(exported), sorted(viewed.into_iter().map(row_of_view).collect()));
+        for (exported, viewed) in exported.iter().zip(&viewed) {
+            assert_eq!(exported, viewed, "{} {case}", table.name);
+        }
+        assert_eq!(exported.len(), viewed.len(), "{} {case}", table.name);
+    }
+    all
+}
+
+#[tokio::test]
+async fn every_table_and_chart_of_the_dashboard_has_rows() {
+    let database = projected(1_000).await;
+    let dashboard = include_str!("../../../../compose/grafana/dashboards/evening.json");
+    let dashboard: Value = serde_json::from_str(dashboard).unwrap();
+    let queries = dashboard["panels"].as_array().unwrap().iter().filter_map(|panel| {
+        let query = panel["targets"][0]["rawSql"].as_str()?;
+        Some((panel["title"].as_str().unwrap(), query))
+    });
+    let mut titles = Vec::new();
+    for (title, query) in queries {
+        // What Grafana puts there is the range that is looked at.
+        let query = query.replace("$__timeFrom()", "'-infinity'").replace("$__timeTo()", "'infinity'");
+        assert!(!rows(&database, &query).await.is_empty(), "{title} is empty");
+        titles.push(title);
+    }
+    assert_eq!(titles.len(), 6, "{titles:?}");
+    database.remove().await;
+}

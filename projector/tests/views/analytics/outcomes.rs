@@ -1,0 +1,184 @@
+//! The tables of visitors, bookings, refunds, check-ins and showings, as views and as exports.
+
+use std::collections::BTreeSet;
+
+use rand::rngs::StdRng;
+use rand::{Rng, SeedableRng};
+use serde_json::{Value, json};
+use sqlx::AssertSqlSafe;
+use usher_events::event::Event;
+use usher_events::ids::{Actor, CheckInId, RefundId};
+use usher_opening::{Arrival, Command};
+use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents, let_analyst_in};
+use usher_projector::checkpoints::{MIGRATIONS, migrate};
+use usher_projector::progress::Ends;
+use usher_projector::store::Store;
+use uuid::Uuid;
+
+use crate::analytics::numbers::{assert_exported, project, recorded, rows};
+use crate::contents::every_event::every_event;
+use crate::support::history::{Fact, batches, records};
+use crate::support::house::{House, evening, seats, shop, staff};
+use crate::support::play::Choice;
+use crate::support::play::box_office::play_box_office;
+use crate::support::servers::PostgresDatabase;
+
+const TABLES: [&str; 5] = ["visitors_v1", "bookings_v1", "refunds_v1", "check_ins_v1", "showings_v1"];
+/// The last migration without these views.
+const BEFORE_OUTCOMES: i64 = 22;
+
+/// The result of the query in `docs/analytics.md` that follows this comment, as lists of the named columns.
+async fn documented(database: &PostgresDatabase, comment: &str, columns: &[&str]) -> Value {
+    let (_, query) = include_str!("../../../../docs/analytics.md").split_once(comment).unwrap();
+    let query = query.split_once(';').unwrap().0.replace("'premiere'", "'lights'");
+    let row = |row: &Value| columns.iter().map(|column| row[column].clone()).collect::<Value>();
+    rows(database, &query).await.iter().map(row).collect()
+}
+
+#[tokio::test]
+async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_what_is_owed() {
+    let mut house = House::new(
+        json!({"capacity": 5, "enter_within_s": 30, "stay_for_s": 120, "hold_for_s": 60,
+                                      "only_while_seats_last": true, "return_within_s": 600, "waitlist_enter_within_s": 600}),
+    );
+    house.at(1);
+    let [couple, single, undecided, browser, _absent] = [1, 2, 3, 4, 5].map(|who| house.join(who));
+    house.at(10);
+    let impatient = house.join(6);
+    house.ask(Actor::Visitor(impatient), Command::Leave { ticket: impatient });
+    [couple, single, undecided, browser].into_iter().for_each(|ticket| house.enter(ticket));
+    house.ask(Actor::Visitor(browser), Command::LeaveWindow { ticket: browser });
+    let holds = [house.hold(couple, "A1 A2 A3"), house.hold(single, "A4"), house.hold(undecided, "A5")];
+    let booking = house.pay(holds[0], "p-1");
+    let Event::BookingConfirmed(booked) = &*house.log.last().unwrap().record.event().unwrap() else {
+        panic!()
+    };
+    house.pay(holds[1], "p-2");
+    let twice = house.pay(holds[1], "p-3");
+    house.at(200);
+    house.ask(shop(), Command::PayBack { refund: RefundId { booking: twice, seats_left: 0 } });
+    house.ask(shop(), Command::Cancel { booking, seat: seats("A3").pop() });
+    house.at(201);
+    let patient = house.join(7);
+    house.ask(Actor::Visitor(patient), Command::JoinWaitlist { ticket: patient });
+    let (reference, door) = (booked.reference.clone().unwrap(), "Kim's phone".to_owned());
+    let arrival = Arrival { reference, showing: None, door, seats: seats("A1"), entered_at: None };
+    house.ask(staff(), Command::CheckIn { check_in: CheckInId(Uuid::max()), arrival });
+    // The guest who came in stays checked in on another seat.
+    house.ask(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A6") });
+    house.ask(staff(), Command::Move { booking, seats: seats("A6 A2"), block: Some("broken".to_owned()) });
+
+    let database = PostgresDatabase::new().await;
+    project(&database, &house.log, 5).await;
+    assert_eq!(
+        documented(&database, "-- Who gave up where?", &["stage", "status", "visitors"]).await,
+        json!([
+            ["admitted", "missed", 1],
+            ["entered", "left", 1],
+            ["held", "timed_out", 1],
+            ["joined", "left", 1]
+        ])
+    );
+    assert_eq!(
+        documented(&database, "-- Who did not turn up?", &["ticket", "seats", "no_shows"]).await,
+        json!([[couple, ["A2", "A6"], 1], [single, ["A4"], 1]])
+    );
+    assert_eq!(
+        documented(&database, "-- What is still owed?", &["reason", "currency", "refunds", "amount"]).await,
+        json!([["cancelled", "KRW", 1, 11_000]])
+    );
+    let showing =
+        "SELECT total_seats, blocked, withheld, free, sold, checked_in, no_shows FROM analytics.showings_v1";
+    assert_eq!(
+        rows(&database, showing).await,
+        [
+            json!({"total_seats": 6, "blocked": 1, "withheld": 2, "free": 0, "sold": 3, "checked_in": 1, "no_shows": 2})
+        ]
+    );
+    assert_exported(&database, recorded(&house.log).tables(), "").await;
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn exports_and_views_agree_after_random_histories_and_name_nobody() {
+    let (database, mut seen) = (PostgresDatabase::new().await, BTreeSet::new());
+    for seed in 0..12 {
+        let mut random = StdRng::seed_from_u64(seed);
+        let choices: Vec<Choice> = (0..100 + seed * 30).map(|_| random.random()).collect();
+        let mut facts = play_box_office(&choices);
+        // An export's `as_of` is that of the opening's last event.
+        facts.truncate(facts.iter().rposition(|fact| matches!(fact, Fact::Happened(..))).unwrap() + 1);
+        let log = records(&facts);
+        // Each history replaces the one before, as when a projection is reset.
+        sqlx::query("DELETE FROM places").execute(&database.pool).await.unwrap();
+        project(&database, &log, random.random_range(10..300)).await;
+        let recorded = recorded(&log);
+        let tables = recorded.tables().filter(|table| TABLES.contains(&table.name));
+        for row in assert_exported(&database, tables, &format!("seed {seed}")).await {
+            assert!(!["Kim", "pay-", "script"].iter().any(|text| row.to_string().contains(text)), "{row}");
+            seen.extend(
+                ["stage", "status", "reason"].iter().filter_map(|name| row[name].as_str()).map(String::from),
+            );
+            let is_set = |name: &&str| !row[name].is_null() && row[name] != 0;
+            seen.extend(COLUMNS_SET.into_iter().filter(is_set).map(String::from));
+        }
+    }
+    let missing: Vec<_> = VALUES.iter().chain(&COLUMNS_SET).filter(|it| !seen.contains(**it)).collect();
+    assert!(missing.is_empty(), "no history had {missing:?}");
+    database.remove().await;
+}
+
+/// What the random histories must contain for the comparison to mean something.
+const COLUMNS_SET: [&str; 7] =
+    ["amount", "paid_at", "undone_at", "no_shows", "withheld", "held", "house_booked"];
+const VALUES: [&str; 14] = [
+    "paying",
+    "waiting",
+    "away",
+    "missed",
+    "inside",
+    "finished",
+    "left",
+    "timed_out",
+    "removed",
+    "cancelled",
+    "showing-cancelled",
+    "already-booked",
+    "other-seats",
+    "too-late",
+];
+
+#[tokio::test]
+async fn after_an_upgrade_analysts_read_the_new_views_of_openings_that_were_projected_before() {
+    let (database, log) = (PostgresDatabase::empty().await, records(&every_event().0));
+    let (pool, role) = (&database.pool, format!("test_{}", Uuid::new_v4().simple()));
+    MIGRATIONS.run_to(BEFORE_OUTCOMES, &**pool).await.unwrap();
+    let_analyst_in(pool, &role).await.unwrap();
+    let seat_events = PostgresSeatEvents::new(pool.clone());
+    for batch in batches(&log, &[20]) {
+        PostgresAnalytics::new(pool.clone()).apply(&batch).await.unwrap();
+        seat_events.apply(&batch).await.unwrap();
+    }
+    seat_events.keep_ends(&Ends { offsets: vec![log.len() as u64], at: Default::default() }).await.unwrap();
+
+    migrate(pool).await.unwrap();
+    let behind = async || rows(&database, "SELECT behind FROM analytics.showings_v1 LIMIT 1").await;
+    assert_eq!(behind().await, [json!({"behind": log.len()})]);
+    for batch in batches(&log, &[3]) {
+        PostgresOutcomes::new(pool.clone()).apply(&batch).await.unwrap();
+    }
+    assert_eq!(behind().await, [json!({"behind": 0})]);
+    let recorded = recorded(&log);
+    assert_exported(&database, recorded.tables().filter(|table| TABLES.contains(&table.name)), "").await;
+
+    let analyst = database.as_role(&role).await;
+    for view in TABLES.iter().chain(&["freshness_v1"]) {
+        let query = AssertSqlSafe(format!("SELECT to_jsonb(v) FROM analytics.{view} v"));
+        assert!(!sqlx::query(query).fetch_all(&analyst).await.unwrap().is_empty(), "{view}");
+    }
+    analyst.close().await;
+    for statement in [format!("DROP OWNED BY {role}"), format!("DROP ROLE {role}")] {
+        sqlx::query(AssertSqlSafe(statement)).execute(pool).await.unwrap();
+    }
+    database.remove().await;
+}

@@ -1,0 +1,10 @@
+//! What the queue and booking views contain after each event, in every store.
+
+pub(crate) mod every_event;
+pub(crate) mod ignored;
+pub(crate) mod queue_events;
+pub(crate) mod recomputed;
+pub(crate) mod same_answers;
+pub(crate) mod seat_counts;
+pub(crate) mod seat_events;
+pub(crate) mod staff;

@@ -1,0 +1,110 @@
+//! Views skip the events that they ignore without decoding them.
+
+use std::sync::Arc;
+
+use usher_events::event::{Event, VisitorsAdmitted};
+use usher_log::record::StoredRecord;
+use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSeatEvents};
+use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::history::postgres::PostgresHistory;
+use usher_projector::judge::{Judged, judge, judge_ignoring};
+use usher_projector::store::{Checkpoint, Located, Store};
+use usher_projector::webhooks::{Outbox, PostgresOutbox};
+
+use crate::contents::every_event::every_event;
+use crate::support::answers::assert_same;
+use crate::support::history::{Fact, PARTITION, records};
+use crate::support::servers::PostgresDatabase;
+use crate::support::told::{ANN, facts, joined, opening};
+use crate::webhooks::outbox::receivers;
+
+/// Every projection in Postgres.
+async fn stores(database: &PostgresDatabase) -> [Arc<dyn Store>; 6] {
+    let pool = &database.pool;
+    let known = "INSERT INTO usher_webhooks.receivers (name, since) VALUES ('shop', 0)";
+    sqlx::query(known).execute(pool).await.unwrap();
+    let outbox = PostgresOutbox::new(pool.clone(), receivers("http://127.0.0.1:1/"));
+    outbox.know(&[]).await.unwrap();
+    [
+        Arc::new(PostgresBookings::new(pool.clone())),
+        Arc::new(PostgresHistory::new(pool.clone())),
+        Arc::new(PostgresAnalytics::new(pool.clone())),
+        Arc::new(PostgresSeatEvents::new(pool.clone())),
+        Arc::new(PostgresOutcomes::new(pool.clone())),
+        Arc::new(outbox),
+    ]
+}
+
+#[tokio::test]
+async fn skipping_ignored_events_changes_no_row_of_any_view() {
+    let (mut facts, _) = every_event();
+    for fact in &mut facts {
+        // Only these admissions cause a webhook.
+        if let Fact::Happened(_, Event::VisitorsAdmitted(VisitorsAdmitted { waitlist, .. })) = fact {
+            *waitlist = true;
+        }
+    }
+    let records = records(&facts);
+    let everything = judge(PARTITION, Checkpoint::default(), &records).batch;
+    let (full, skipping) = (PostgresDatabase::new().await, PostgresDatabase::new().await);
+    for (full, skipping) in stores(&full).await.iter().zip(stores(&skipping).await) {
+        let ignored = skipping.ignored_events();
+        let batch = judge_ignoring(PARTITION, Checkpoint::default(), &records, ignored).batch;
+        for kind in ignored {
+            let count =
+                |events: &[Located]| events.iter().filter(|located| located.event.kind() == *kind).count();
+            assert!(count(&batch.events) < count(&everything.events), "no {kind} was skipped");
+        }
+        full.apply(&everything).await.unwrap();
+        skipping.apply(&batch).await.unwrap();
+    }
+    let expected = full.rows().await;
+    assert!(expected.iter().any(|row| row.starts_with("usher_webhooks.messages")));
+    assert_same("skipping", &skipping.rows().await, &expected);
+    full.remove().await;
+    skipping.remove().await;
+}
+
+/// Judges a takeover and a join that `change` has altered, for a view that ignores joins.
+fn judge_join(change: impl FnOnce(&mut StoredRecord)) -> Judged {
+    let mut records = records(&facts([joined(ANN, None)]));
+    change(&mut records[1]);
+    judge_ignoring(PARTITION, Checkpoint::default(), &records, &["VisitorJoined"])
+}
+
+#[test]
+fn an_ignored_event_is_not_decoded() {
+    let judged = judge_join(|join| join.record.value = r#"{"type":"VisitorJoined","v":1,"at":"#.into());
+    assert!(judged.goes_on() && judged.batch.events.is_empty());
+    assert_eq!(judged.batch.to.position, 2);
+}
+
+#[test]
+fn an_unknown_version_of_an_ignored_event_stops_the_view() {
+    let judged = judge_join(|join| join.record.value = r#"{"type":"VisitorJoined","v":99,"at":1}"#.into());
+    assert_eq!((judged.newer.map(|(offset, _)| offset), judged.batch.to.position), (Some(1), 1));
+}
+
+#[test]
+fn an_ignored_event_without_an_opening_is_still_poison() {
+    assert!(judge_join(|join| join.record.key = None).poison.is_some());
+}
+
+#[test]
+fn an_event_that_staff_caused_is_never_skipped() {
+    let judged = judge_join(|join| join.record.headers.actor = "operator:box-office".into());
+    assert_eq!(judged.batch.events.len(), 1);
+}
+
+#[test]
+fn ignored_events_are_fenced_like_any_other() {
+    let join = || joined(ANN, None);
+    let records = records(&[
+        Fact::Happened(opening(), join()),
+        Fact::Void(opening(), join()),
+        Fact::Happened(opening(), join()),
+    ]);
+    let full = judge(PARTITION, Checkpoint::default(), &records);
+    let skipping = judge_ignoring(PARTITION, Checkpoint::default(), &records, &["VisitorJoined"]);
+    assert_eq!((skipping.voids, skipping.batch.to), (vec![2], full.batch.to));
+}

@@ -1,0 +1,169 @@
+//! Queue views of archived openings leave Redis, and answer as before.
+
+use std::sync::Arc;
+
+use serde_json::Value;
+use usher_events::event::{Event, OpeningClosed, TicketMoved, TicketState, VisitorsWentAway};
+use usher_events::ids::{OpeningId, Ticket};
+use usher_events::time::Timestamp;
+use usher_log::Log;
+use usher_projector::booking::postgres::PostgresBookings;
+use usher_projector::history::postgres::PostgresHistory;
+use usher_projector::queue::QueueReader;
+use usher_projector::queue::redis::RedisQueues;
+use usher_projector::store::Store;
+
+use crate::storage::resumed::log_of;
+use crate::support::answers::{Questions, assert_same};
+use crate::support::history::{Fact, PARTITION, records};
+use crate::support::servers::{PostgresCorner, RedisCorner};
+use crate::support::stage::{caught_up, start, until};
+use crate::support::told::*;
+
+fn shift(value: &mut Value, by_ms: i64) {
+    match value {
+        Value::Object(fields) => fields.values_mut().for_each(|value| shift(value, by_ms)),
+        Value::Array(values) => values.iter_mut().for_each(|value| shift(value, by_ms)),
+        _ => {
+            *value =
+                value.as_i64().filter(|ms| *ms >= at(0).0).map_or(value.clone(), |ms| (ms + by_ms).into())
+        }
+    }
+}
+
+/// A sale that began `days_ago` and closed `closed_after_days`. Its showings are on its second day.
+fn sale(name: &str, days_ago: i64, closed_after_days: u32) -> Vec<Fact> {
+    let (cohort, late, moved) = ([ANN, BEN, CAT], Ticket([4; 32]), Ticket([5; 32]));
+    let mut events = vec![scheduled()];
+    events.extend(cohort.map(|ticket| joined(ticket, None)));
+    events.extend([
+        lobby_closed(&cohort),
+        drawn(&cohort).1,
+        joined(late, Some(4)),
+        TicketMoved {
+            at: at(63),
+            from: late,
+            to: moved,
+            number: Some(4),
+            state: TicketState::Waiting,
+            subject: SEED,
+        }
+        .into(),
+        VisitorsWentAway { at: at(64), tickets: vec![BEN] }.into(),
+        OpeningClosed { at: at(100 + closed_after_days * 86_400) }.into(),
+    ]);
+    let by_ms = Timestamp::now().0 - days_ago * 86_400_000 - at(0).0;
+    let shifted = events.iter().map(|event| {
+        let mut value = serde_json::to_value(event).unwrap();
+        shift(&mut value, by_ms);
+        // The tag must come first.
+        let fields = value.as_object_mut().unwrap();
+        let (kind, version) = (fields.remove("type").unwrap(), fields.remove("v").unwrap());
+        serde_json::from_str::<Event>(&format!(
+            r#"{{"type":{kind},"v":{version},{}"#,
+            &value.to_string()[1..]
+        ))
+        .unwrap()
+    });
+    shifted.map(|event| Fact::Happened(OpeningId::new(name).unwrap(), event)).collect()
+}
+
+struct Deployment {
+    facts: Vec<Fact>,
+    redis: RedisCorner,
+    postgres: PostgresCorner,
+}
+
+impl Deployment {
+    /// Only `premiere` is due. The views are filled as a release without the archive does.
+    async fn upgraded() -> Self {
+        let facts =
+            [sale("shown-late", 180, 0), sale("closed-late", 200, 21), sale("premiere", 182, 0)].concat();
+        let deployment = Self { facts, redis: RedisCorner::new(), postgres: PostgresCorner::new().await };
+        deployment.fill().await;
+        assert!(deployment.keys_of("premiere").contains(&"tickets".to_owned()));
+        deployment.archive().await;
+        deployment
+    }
+
+    fn queues(&self) -> RedisQueues {
+        self.redis.queues().with_archive(self.postgres.pool.clone())
+    }
+
+    async fn fill(&self) {
+        let (log, pool): (Arc<dyn Log>, _) = (log_of(&records(&self.facts)).await, &self.postgres.pool);
+        let stores: Vec<Arc<dyn Store>> = vec![
+            Arc::new(self.redis.queues()),
+            Arc::new(PostgresBookings::new(pool.clone())),
+            Arc::new(PostgresHistory::new(pool.clone())),
+        ];
+        let projections = start(&log, stores.clone(), &Arc::default());
+        caught_up(&log, &stores).await;
+        projections.stop().await;
+    }
+
+    /// Runs two projectors until `premiere` is archived, and checks every answer.
+    async fn archive(&self) {
+        let (log, queues): (Arc<dyn Log>, _) = (log_of(&records(&self.facts)).await, self.queues());
+        let projections =
+            start(&log, vec![Arc::new(self.queues()), Arc::new(self.queues())], &Arc::default());
+        let has_left = || self.keys_of("premiere") == ["halls", "inflow", "status"];
+        until("the archive", async || has_left() && queues.order(&opening()).await.is_ok()).await;
+        projections.stop().await;
+        let questions = Questions::about(&self.facts);
+        let expected = questions.ask_queue(&after_facts(&self.facts).await.queues).await;
+        assert_same("the archive", &questions.ask_queue(&queues).await, &expected);
+    }
+
+    fn keys_of(&self, opening: &str) -> Vec<String> {
+        let keys = self.redis.keys(&mut self.redis.client().get_connection().unwrap());
+        let suffix = |key: &Vec<u8>| {
+            Some(str::from_utf8(key).ok()?.split_once(&format!("{{{opening}}}:"))?.1.to_owned())
+        };
+        let mut keys: Vec<_> = keys.iter().filter_map(suffix).collect();
+        keys.sort();
+        keys
+    }
+}
+
+#[tokio::test]
+async fn only_the_tickets_of_archived_openings_need_postgres() {
+    let deployment = Deployment::upgraded().await;
+    let closed = deployment.postgres.other_pool();
+    closed.close().await;
+    let queues = deployment.redis.queues().with_archive(closed);
+    let openings = queues.openings().await.unwrap();
+    assert_eq!(openings.len(), 3);
+    for name in openings {
+        assert!(queues.status(&name, PARTITION).await.unwrap().value.is_some());
+        assert_eq!(queues.ticket(&name, PARTITION, &ANN).await.is_err(), name == opening(), "{name}");
+    }
+    deployment.postgres.remove().await;
+}
+
+#[tokio::test]
+async fn an_archived_opening_leaves_a_rebuilt_redis_again() {
+    let deployment = Deployment { redis: RedisCorner::new(), ..Deployment::upgraded().await };
+    deployment.fill().await;
+    deployment.archive().await;
+    deployment.postgres.remove().await;
+}
+
+#[tokio::test]
+async fn a_lost_archive_is_unavailable_until_it_is_rebuilt_from_the_log() {
+    let mut deployment = Deployment::upgraded().await;
+    std::mem::replace(&mut deployment.postgres, PostgresCorner::new().await).remove().await;
+    let error = deployment.queues().ticket(&opening(), PARTITION, &ANN).await.unwrap_err();
+    assert_eq!(error.reason, "it is being rebuilt from the log");
+    deployment.archive().await;
+    deployment.postgres.remove().await;
+}
+
+#[tokio::test]
+async fn an_event_after_archiving_is_applied_all_the_same() {
+    let mut deployment = Deployment::upgraded().await;
+    deployment.facts.extend(facts([VisitorsWentAway { at: at(200), tickets: vec![ANN] }.into()]));
+    deployment.fill().await;
+    deployment.archive().await;
+    deployment.postgres.remove().await;
+}

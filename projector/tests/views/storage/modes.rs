@@ -1,0 +1,54 @@
+//! In which modes Redis and Postgres are of use, behind a pooler too.
+
+use usher_projector::checkpoints;
+use usher_projector::history::postgres::PostgresHistory;
+use usher_projector::queue::redis::{self, RedisQueues};
+use usher_projector::store::Store;
+
+use crate::contents::every_event::every_event;
+use crate::support::history::{PARTITION, batches, records};
+use crate::support::own_pooler::OwnPooler;
+use crate::support::own_redis::OwnRedis;
+use crate::support::servers::PostgresDatabase;
+use crate::support::stage::until;
+
+#[tokio::test]
+async fn a_pooler_of_sessions_takes_our_connections_and_the_same_limits_hold() {
+    let (database, pooler) = (PostgresDatabase::new().await, OwnPooler::start("session"));
+    let url = pooler.url(&database.name);
+    let pool = checkpoints::pool(&url, 2).unwrap();
+    for (limit, expected) in [("statement_timeout", "30s"), ("idle_in_transaction_session_timeout", "15s")] {
+        let show = sqlx::AssertSqlSafe(format!("SHOW {limit}"));
+        let set: String = sqlx::query_scalar(show).fetch_one(&pool).await.unwrap();
+        assert_eq!(set, expected, "{limit}");
+    }
+    assert!(!checkpoints::shares_sessions(&pool).await.unwrap());
+    let history = PostgresHistory::new(pool.clone());
+    let step = &batches(&records(&every_event().0), &[7])[0];
+    history.apply(step).await.unwrap();
+    assert_eq!(history.position(PARTITION).await, Ok(7));
+    pool.close().await;
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn a_pooler_of_transactions_is_told_from_one_of_sessions_and_from_none() {
+    let (database, mut pooler) = (PostgresDatabase::new().await, OwnPooler::start("transaction"));
+    let pooled = checkpoints::pool(&pooler.url(&database.name), 2).unwrap();
+    assert!(checkpoints::shares_sessions(&pooled).await.unwrap());
+    pooler.change("transaction", "session");
+    assert!(!checkpoints::shares_sessions(&pooled).await.unwrap());
+    assert!(!checkpoints::shares_sessions(&database.pool).await.unwrap());
+    database.remove().await;
+}
+
+#[tokio::test]
+async fn a_redis_of_several_shards_is_told_from_one_that_has_all_keys() {
+    let (alone, shards) = (OwnRedis::start(), OwnRedis::start_shards());
+    let queues = |server: &OwnRedis| {
+        let client = redis::client(&format!("redis://{}", server.address)).unwrap();
+        RedisQueues::new(client, "modes").unwrap()
+    };
+    assert_eq!(queues(&alone).shards().await, Ok(1));
+    until("the shards know each other", async || queues(&shards[0]).shards().await == Ok(2)).await;
+}

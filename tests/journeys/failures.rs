@@ -1,0 +1,8 @@
+//! Kafka, Redis and Postgres are down, slow, silent or misconfigured.
+
+pub(crate) mod database_logins;
+pub(crate) mod degraded;
+pub(crate) mod outages;
+pub(crate) mod silence;
+pub(crate) mod three_brokers;
+pub(crate) mod topic;

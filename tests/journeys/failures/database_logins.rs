@@ -1,0 +1,35 @@
+//! Logins to a Postgres that is slow to accept them.
+
+use std::time::Duration;
+
+use sqlx::postgres::PgPoolOptions;
+use tokio::net::{TcpListener, TcpStream};
+use usher_reach::database::{self, Database};
+
+use crate::scaling::projectors::eventually;
+
+#[tokio::test]
+async fn a_login_outlives_the_caller_who_gave_up_and_fills_the_pool() {
+    let url =
+        std::env::var("USHER_POSTGRES__URL").expect("run this through `compose/stack run -- cargo test`");
+    let direct = database::options(&url, "", "").unwrap();
+    let postgres = format!("{}:{}", direct.get_host(), direct.get_port());
+    let proxy = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let proxied = direct.host("127.0.0.1").port(proxy.local_addr().unwrap().port());
+    let pool = PgPoolOptions::new().acquire_timeout(Duration::from_secs(3_600));
+    let database = Database::new(proxied.into(), pool);
+
+    // The caller's future is dropped, as its timeout would do, while the proxy holds the login.
+    let (mut client, _) = tokio::select! {
+        acquired = database.acquire() => panic!("the login was not held: {acquired:?}"),
+        accepted = proxy.accept() => accepted.unwrap(),
+    };
+    assert_eq!(database.num_idle(), 0);
+
+    // Only this connection is ever passed on.
+    let mut server = TcpStream::connect(postgres).await.unwrap();
+    tokio::spawn(async move { tokio::io::copy_bidirectional(&mut client, &mut server).await });
+    eventually("the abandoned login is in the pool", async || database.num_idle() == 1).await;
+    let one: i32 = sqlx::query_scalar("SELECT 1").fetch_one(&database).await.unwrap();
+    assert_eq!(one, 1);
+}

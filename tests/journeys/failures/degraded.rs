@@ -1,0 +1,148 @@
+//! Roles that run without some of their capabilities: Postgres is down, or a setting is missing.
+
+use std::time::{Duration, Instant};
+
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::failures::outages::{complains, says};
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::Process;
+use crate::support::roles::Roles;
+use crate::support::servers::{Deployment, Stack};
+
+const TIMEOUT: Duration = Duration::from_secs(120);
+
+/// An updates stream that also watches seats, as the fans' page does.
+struct Updates(reqwest::Response);
+
+impl Updates {
+    async fn open(doors: &Doors) -> Self {
+        let url =
+            format!("{}/v1/openings/{}/updates?compact=true&showing=evening", doors.query, doors.opening);
+        Self(
+            reqwest::Client::new()
+                .get(url)
+                .timeout(3 * TIMEOUT)
+                .send()
+                .await
+                .unwrap()
+                .error_for_status()
+                .unwrap(),
+        )
+    }
+
+    async fn expect(&mut self, text: &str) {
+        let mut received = String::new();
+        while !received.contains(text) {
+            received += &String::from_utf8_lossy(&self.0.chunk().await.unwrap().expect("the stream goes on"));
+        }
+    }
+}
+
+/// Polls the status until it is as `wanted`. No request may fail on the way.
+async fn status_when(doors: &Doors, wanted: impl Fn(&Value) -> bool) -> Value {
+    let begun = Instant::now();
+    loop {
+        let status = doors.query("", "").await;
+        assert_eq!(status.status, 200, "{status:?}");
+        if wanted(&status.body) {
+            return status.body;
+        }
+        assert!(begun.elapsed() < TIMEOUT, "{status:?}");
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+async fn waiting_room_outlasts(place: &Deployment, begin_outage: impl FnOnce(), end_outage: impl FnOnce()) {
+    let mut roles = Roles::start(place, 1).await;
+    let (warm, buyer, next) = (roles.doors("journey"), Visitor::new(), Visitor::new());
+    warm.schedule(40, 1).await;
+    buyer.join(&warm).await;
+    warm.caught_up(&buyer.enter(&warm).await.as_of()).await;
+    let mut old_stream = Updates::open(&warm).await;
+
+    begin_outage();
+    let hold = Uuid::new_v4();
+    assert_eq!(buyer.hold(&warm, hold, &["S1"]).await.status, 201);
+    let status = status_when(&warm, |status| status["seats_stale"] == true).await;
+    assert_eq!((&status["seats"]["free"], status.get("seats_unknown")), (&json!(40), None));
+    assert_eq!(warm.query("/showings", "").await.body["showings"][0]["showing"], "evening");
+
+    // These two have never seen the database.
+    roles.projector.kill_and_restart();
+    let query = Process::start(&["query"], &place.environment);
+    query.ready().await;
+    let cold = Doors::new(warm.commands.clone(), query.url(), "journey");
+    let joined = next.join(&warm).await.as_of();
+    for (doors, query) in [(&warm, &roles.query), (&cold, &query)] {
+        complains(query, "postgres").await;
+        assert_eq!(query.readiness().await.unwrap()["ready"], true);
+        doors.caught_up(&joined).await;
+        let status = doors.query("", "").await.body;
+        assert_eq!(
+            json!([status["waiting"], status["seats_stale"], status["sold_out"]]),
+            json!([1, true, false])
+        );
+        assert_eq!(doors.query(&format!("/tickets/{}", next.ticket), "").await.body["position"], 1);
+        let listed: Value =
+            reqwest::get(format!("{}/v1/openings", doors.query)).await.unwrap().json().await.unwrap();
+        assert_eq!(listed["openings"][0]["opening"], "journey", "{listed}");
+    }
+    assert_eq!(cold.query("", "").await.body["seats_unknown"], true);
+    assert_eq!(cold.query("/showings", "").await.status, 503, "unknown is not the same as empty");
+    let mut new_stream = Updates::open(&cold).await;
+    assert_eq!(buyer.book(&warm, Uuid::new_v4(), hold).await.status, 201);
+    for stream in [&mut old_stream, &mut new_stream] {
+        stream.expect(r#""serving_number":2"#).await;
+    }
+
+    end_outage();
+    for doors in [&cold, &warm] {
+        let status = status_when(doors, |status| status.get("seats_stale").is_none()).await;
+        assert_eq!(status["seats"], json!({"free": 39, "held": 0, "booked": 1}));
+    }
+    says(&query, "postgres", true).await;
+    old_stream.expect(r#""seat":"S1""#).await;
+    new_stream.0.bytes().await.expect("a stream without seats ends, so that its client reconnects");
+    Updates::open(&cold).await.expect("event: seats").await;
+}
+
+#[tokio::test]
+async fn the_waiting_room_works_while_postgres_refuses_connections() {
+    let _permit = machine::beside_others().await;
+    let stack = Stack::postgres();
+    let postgres = |action| stack.call(&["service", action, "postgres"]);
+    waiting_room_outlasts(&Deployment::on(&stack.addresses).await, || postgres("stop"), || postgres("start"))
+        .await;
+}
+
+#[tokio::test]
+async fn the_waiting_room_works_while_postgres_hangs() {
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
+    let way = place.detour("USHER_POSTGRES__URL");
+    let recover = || {
+        way.silent_at(None);
+        way.end_the_silent();
+    };
+    // Every message of the protocol has a zero byte in its length.
+    waiting_room_outlasts(&place, || way.silent_at(Some("\0")), recover).await;
+}
+
+#[tokio::test]
+async fn each_role_warns_of_its_own_disabled_capabilities_and_names_the_setting() {
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
+    place.environment.retain(|(name, _)| name != "USHER_RECEIPT__KEYS");
+    let roles = Roles::start(&place, 1).await;
+    let warned = |setting: &str| {
+        [&roles.commands[0], &roles.projector, &roles.query]
+            .map(|role| role.log().lines().any(|line| line.contains("WARN") && line.contains(setting)))
+    };
+    assert_eq!(warned("receipt.keys (USHER_RECEIPT__KEYS)"), [true, false, false]);
+    assert_eq!(warned("webhooks.receivers"), [false, true, false]);
+    assert_eq!(warned("pages.payment_url"), [false, false, true]);
+    assert_eq!(warned("auth.operator_key"), [false; 3], "it is set");
+}

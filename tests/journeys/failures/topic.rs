@@ -1,0 +1,131 @@
+//! A topic that somebody changes, or deletes from, while the roles run.
+
+use std::collections::BTreeMap;
+
+use rdkafka::admin::{AdminClient, AdminOptions, AlterConfig, ConfigSource, ResourceSpecifier};
+use rdkafka::client::DefaultClientContext;
+use rdkafka::{ClientConfig, Offset, TopicPartitionList};
+use reqwest::Method;
+use serde_json::json;
+use usher_events::ids::OpeningId;
+use usher_log::partition::partition_of;
+
+use crate::failures::outages::{complains, says};
+use crate::support::crowd::{Answer, Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::Process;
+use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::servers::Deployment;
+
+/// Who administers the brokers.
+pub(crate) struct Admin<'a> {
+    client: AdminClient<DefaultClientContext>,
+    topic: &'a str,
+}
+
+impl<'a> Admin<'a> {
+    pub(crate) fn of(place: &'a Deployment) -> Self {
+        let client = ClientConfig::new().set("bootstrap.servers", &place.brokers).create().unwrap();
+        Self { client, topic: &place.topic }
+    }
+
+    /// What is set for the topic.
+    async fn settings(&self) -> BTreeMap<String, String> {
+        let topic = ResourceSpecifier::Topic(self.topic);
+        let described = self.client.describe_configs([&topic], &AdminOptions::new()).await.unwrap();
+        let entries = described.into_iter().next().unwrap().unwrap().entries.into_iter();
+        let own = entries.filter(|entry| entry.source == ConfigSource::DynamicTopic);
+        own.map(|entry| (entry.name, entry.value.unwrap())).collect()
+    }
+
+    /// Sets `changes` beside what is set already.
+    pub(crate) async fn set(&self, changes: &[(&str, &str)]) {
+        let settings = self.settings().await;
+        let known = settings.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+        let change = AlterConfig::new(ResourceSpecifier::Topic(self.topic));
+        let change =
+            known.chain(changes.iter().copied()).fold(change, |all, (name, value)| all.set(name, value));
+        let altered = self.client.alter_configs([&change], &AdminOptions::new()).await.unwrap();
+        assert!(altered.iter().all(Result::is_ok), "{altered:?}");
+    }
+
+    pub(crate) async fn delete_topic(&self) {
+        self.client.delete_topics(&[self.topic], &AdminOptions::new()).await.unwrap().remove(0).unwrap();
+    }
+
+    /// Deletes the first `count` records of a partition.
+    async fn delete(&self, partition: u32, count: i64) {
+        let mut upto = TopicPartitionList::new();
+        let partition = i32::try_from(partition).unwrap();
+        upto.add_partition_offset(self.topic, partition, Offset::Offset(count)).unwrap();
+        self.client.delete_records(&upto, &AdminOptions::new()).await.unwrap();
+    }
+}
+
+/// A join that is not repeated.
+async fn join_once(doors: &Doors) -> Answer {
+    let path = format!("/tickets/{}", Visitor::new().ticket);
+    let answer = doors.once(&doors.commands[0], Method::PUT, &path, "", Some(json!({}))).await;
+    answer.expect("the join is answered")
+}
+
+#[tokio::test]
+async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_enough() {
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
+    // A command that waited for an owner instead of being refused would outlast the client's timeout.
+    place.tell(&[("USHER_WRITER__PATIENCE_MS", "60000".to_owned())]);
+    let (roles, admin) = (Roles::start(&place, 1).await, Admin::of(&place));
+    let doors = roles.doors("journey");
+    doors.schedule(40, 10).await;
+    assert_eq!(join_once(&doors).await.status, 201);
+
+    admin.set(&[("retention.ms", "604800000"), ("segment.ms", "3600000")]).await;
+    for role in [&roles.commands[0], &roles.projector] {
+        let said = complains(role, "topic").await;
+        assert!(said.contains("retention.ms is 604800000, expected -1"), "{said}");
+        assert!(said.contains("`usher migrate --repair`"), "{said}");
+        assert!(
+            role.log().lines().any(|line| line.contains("ERROR") && line.contains(&said)),
+            "{}",
+            role.log()
+        );
+    }
+    let refused = join_once(&doors).await;
+    assert_eq!((refused.status, &refused.body["type"]), (503, &"urn:usher:problem:log-endangered".into()));
+    assert!(refused.retry_after.is_some(), "{refused:?}");
+
+    let mut migrate = Process::start(&["migrate"], &place.environment);
+    assert_eq!(migrate.ended().await, Some(1), "it changes nothing unasked: {}", migrate.log());
+    let mut repair = Process::start(&["migrate", "--repair"], &place.environment);
+    assert_eq!(repair.ended().await, Some(0), "{}", repair.log());
+    for role in [&roles.commands[0], &roles.projector] {
+        role.ready().await;
+        says(role, "topic", true).await;
+    }
+    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    let settings = admin.settings().await;
+    assert_eq!((&*settings["retention.ms"], &*settings["segment.ms"]), ("-1", "3600000"), "others' stay");
+}
+
+#[tokio::test]
+async fn a_log_whose_beginning_was_deleted_is_told_from_a_new_one() {
+    let _permit = machine::beside_others().await;
+    let place = Deployment::new().await;
+    let (roles, admin) = (Roles::start(&place, 1).await, Admin::of(&place));
+    let doors = roles.doors("journey");
+    doors.schedule(40, 10).await;
+    let partition = partition_of(&OpeningId::new("journey").unwrap(), PARTITIONS);
+    admin.delete(partition, 2).await;
+    let gone = format!("the first 2 records of partition {partition} are gone");
+    for role in [&roles.commands[0], &roles.projector] {
+        let said = complains(role, "topic").await;
+        assert!(said.contains(&gone), "{said}: {}", role.log());
+    }
+    assert_eq!(join_once(&doors).await.status, 503);
+    for role in ["command", "projector"] {
+        let mut late = Process::start(&[role], &place.environment);
+        assert_eq!(late.ended().await, Some(1), "{}", late.log());
+        assert!(late.log().contains(&gone), "{}", late.log());
+    }
+}

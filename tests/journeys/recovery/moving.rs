@@ -1,0 +1,141 @@
+//! Logs that move: to other servers in the middle of an evening, to a backup, and back.
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::json;
+use uuid::Uuid;
+
+use crate::releases::released::{goes_on, play, with_claims};
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::{OPERATOR_KEY, Process};
+use crate::support::servers::Deployment;
+use crate::support::shop::Shop;
+
+type Environment = Vec<(String, String)>;
+
+/// Runs `usher log copy` to its end; what it said, and whether it was content.
+async fn copy(environment: &Environment, from: &str, to: &str, more: &[&str]) -> (String, bool) {
+    let words = [&["log", "copy", "--from", from, "--to", to], more].concat();
+    let mut copying = Process::start(&words, environment);
+    let code = copying.ended().await;
+    (copying.log(), code == Some(0))
+}
+
+async fn copied(environment: &Environment, from: &str, to: &str) -> String {
+    let (said, is_content) = copy(environment, from, to, &[]).await;
+    assert!(is_content, "{said}");
+    said
+}
+
+fn setting(name: &str, value: impl ToString) -> (String, String) {
+    (name.to_owned(), value.to_string())
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
+    let _permit = machine::beside_others().await;
+    let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
+    shop.refuse();
+    let data = dir.path().join("data").display().to_string();
+    let mut place = Deployment::new().await;
+    place.environment.extend([shop.setting(), with_claims(dir.path()), setting("USHER_DATA__DIR", &data)]);
+    let mut migrate = Process::start(&["migrate"], &place.environment);
+    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+
+    let mut one = Process::start(&["serve"], &place.environment);
+    one.ready().await;
+    let there = |opening: &str| Doors::new(vec![one.url()], one.url(), opening);
+    let told = play(there).await;
+    copied(&place.environment, &data, "kafka").await;
+    // Meanwhile somebody chooses a seat, and pays when the house has moved.
+    let (visitor, hold, second) = (Visitor::new(), Uuid::new_v4(), there("second"));
+    second.schedule(10, 5).await;
+    visitor.join(&second).await;
+    visitor.enter(&second).await;
+    let held = visitor.hold(&second, hold, &["S3"]).await;
+    assert_eq!(held.status, 201, "{held:?}");
+    one.stop().await;
+    copied(&place.environment, &data, "kafka").await;
+
+    shop.accept();
+    let roles = ["command", "projector", "query"].map(|role| Process::start(&[role], &place.environment));
+    for role in &roles {
+        role.ready().await;
+    }
+    let here = |opening: &str| Doors::new(vec![roles[0].url()], roles[2].url(), opening);
+    here("second").caught_up(&held.as_of()).await;
+    let booked = visitor.book(&here("second"), Uuid::new_v4(), hold).await;
+    assert_eq!(booked.status, 201, "{booked:?}");
+    assert_eq!(booked.body["seats"], json!(["S3"]), "{booked:?}");
+    goes_on(&told, here, &shop).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
+    let _permit = machine::beside_others().await;
+    let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
+    shop.refuse();
+    let [data, backup, again] =
+        ["data", "backup.usher", "again"].map(|name| dir.path().join(name).display().to_string());
+    let environment = |data: &str| -> Environment {
+        vec![
+            setting("USHER_DATA__DIR", data),
+            setting("USHER_LOG__PARTITIONS", 4),
+            setting("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY),
+            shop.setting(),
+            with_claims(dir.path()),
+        ]
+    };
+    let mut usher = Process::start(&["serve"], &environment(&data));
+    usher.ready().await;
+    let at = |usher: &Process, opening: &str| Doors::new(vec![usher.url()], usher.url(), opening);
+    copied(&environment(&data), &data, &backup).await;
+    let told = play(|opening| at(&usher, opening)).await;
+    // The same command again copies the rest.
+    let said = copied(&environment(&data), &data, &backup).await;
+    assert!(said.contains("records copied and verified"), "{said}");
+    usher.kill();
+    fs::remove_dir_all(&data).unwrap();
+
+    copied(&environment(&again), &backup, &again).await;
+    shop.accept();
+    let usher = Process::start(&["serve"], &environment(&again));
+    usher.ready().await;
+    goes_on(&told, |opening| at(&usher, opening), &shop).await;
+}
+
+#[tokio::test]
+async fn what_cannot_be_copied_is_left_as_it_is_and_said() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let [data, other] = ["data", "other"].map(|name| dir.path().join(name).display().to_string());
+    let environment = |data: &str| -> Environment {
+        vec![setting("USHER_DATA__DIR", data), setting("USHER_LOG__PARTITIONS", 4)]
+    };
+    let usher = [&data, &other].map(|data| Process::start(&["serve"], &environment(data)));
+    for usher in &usher {
+        usher.ready().await;
+    }
+    let picture = dir.path().join("picture.usher");
+    fs::write(&picture, b"\x89PNG\r\n\x1a\n").unwrap();
+    let picture = picture.display().to_string();
+    for (from, to, more, said) in [
+        (&*data, &*other, &[][..], "another process has"),
+        ("nowhere", "copy.usher", &[], "nowhere/log.usher: No such file"),
+        (&*picture, "copy.usher", &[], "not an usher log"),
+        (&*data, &*picture, &[], "not an usher log"),
+        (&*data, "kafka", &[], "kafka.brokers"),
+        (&*data, "rest", &["--since", &*other], "--since writes a part of a log"),
+    ] {
+        let (log, is_content) = copy(&environment(&data), from, to, more).await;
+        assert!(!is_content && log.contains(said), "{from} to {to}: {log}");
+        assert_eq!(log.lines().count(), 1, "{log}");
+    }
+    drop(usher);
+    let mut other = Process::start(&["serve"], &environment(&other));
+    other.ready().await;
+    other.stop().await;
+    assert!(!Path::new("copy.usher").exists() && !Path::new("rest").exists());
+}

@@ -1,0 +1,92 @@
+//! A backup is restored into a new topic under the old views and a running `query`.
+
+use serde_json::{Value, json};
+use usher_events::ids::OpeningId;
+use usher_log::partition::partition_of;
+use uuid::Uuid;
+
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::{OPERATOR_KEY, Process};
+use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::servers::Deployment;
+
+async fn succeeds(place: &Deployment, words: &[&str]) {
+    let mut process = Process::start(words, &place.environment);
+    assert_eq!(process.ended().await, Some(0), "{}", process.log());
+}
+
+async fn until(what: &str, condition: impl AsyncFn() -> bool) {
+    let polling = async {
+        while !condition().await {
+            tokio::time::sleep(std::time::Duration::from_millis(50)).await;
+        }
+    };
+    tokio::time::timeout(std::time::Duration::from_mins(1), polling).await.expect(what);
+}
+
+/// Sells a seat, and returns the `as_of`.
+async fn sell(doors: &Doors, seat: &str) -> String {
+    let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
+    visitor.join(doors).await;
+    visitor.enter(doors).await;
+    visitor.hold(doors, hold, &[seat]).await;
+    visitor.book(doors, Uuid::new_v4(), hold).await.as_of()
+}
+
+async fn assert_sold(doors: &Doors, after: &str, expected: &[&str]) {
+    let path = format!("/showings/evening/seats?after={after}");
+    until("the seat map", async || doors.query(&path, "").await.status == 200).await;
+    doors.caught_up(after).await;
+    let map = doors.query(&path, "").await.body;
+    let booked = map["seats"].as_array().unwrap().iter().filter(|seat| seat["state"] == "booked");
+    assert_eq!(booked.map(|seat| seat["seat"].clone()).collect::<Value>(), json!(expected));
+    assert_eq!(doors.query(&format!("?after={after}"), "").await.body["seats"]["booked"], expected.len());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_bookings() {
+    let _permit = machine::beside_others().await;
+    let (mut place, dir) = (Deployment::new().await, tempfile::tempdir().unwrap());
+    let backup = dir.path().join("backup.usher").display().to_string();
+    let mut roles = Roles::start(&place, 1).await;
+    let doors = roles.doors("gala");
+    doors.schedule(10, 5).await;
+    sell(&doors, "S1").await;
+    succeeds(&place, &["log", "copy", "--from", "kafka", "--to", &backup]).await;
+    assert_sold(&doors, &sell(&doors, "S2").await, &["S1", "S2"]).await;
+    roles.commands[0].kill();
+    roles.projector.stop().await;
+
+    place.tell(&[("USHER_KAFKA__TOPIC", format!("{}-restored", place.topic))]);
+    succeeds(&place, &["migrate"]).await;
+    succeeds(&place, &["log", "copy", "--from", &backup, "--to", "kafka"]).await;
+    let command = Process::start(&["command"], &place.environment);
+    command.ready().await;
+    let doors = Doors::new(vec![command.url()], roles.query.url(), "gala");
+    sell(&doors, "S3").await;
+    let last = sell(&doors, "S4").await;
+
+    // Locked rows keep the rebuild from finishing until it has been observed.
+    let pool = sqlx::PgPool::connect(place.told("USHER_POSTGRES__URL")).await.unwrap();
+    let mut lock = pool.begin().await.unwrap();
+    sqlx::query("SELECT FROM bookings FOR SHARE").execute(&mut *lock).await.unwrap();
+    let projector = Process::start(&["projector"], &place.environment);
+    let view = format!("booking of partition {}", partition_of(&OpeningId::new("gala").unwrap(), PARTITIONS));
+    for process in [&projector, &roles.query] {
+        until("the reason in /health/ready", async || {
+            let said = process.readiness().await.unwrap_or_default().to_string();
+            said.contains("another log") && said.contains(&view)
+        })
+        .await;
+    }
+    for path in ["bookings", "showings/evening/seats"] {
+        let url = format!("{}/v1/openings/gala/{path}", roles.query.url());
+        let response = reqwest::Client::new().get(url).bearer_auth(OPERATOR_KEY).send().await.unwrap();
+        assert_eq!(response.status(), 503, "{path}");
+    }
+    lock.rollback().await.unwrap();
+    pool.close().await;
+    projector.ready().await;
+    assert_sold(&doors, &last, &["S1", "S3", "S4"]).await;
+}

@@ -1,0 +1,348 @@
+//! What a released build stored opens with this one, and goes on.
+//!
+//! `tests/released/COMMIT/` has what that commit's binary left: `serve`'s folder,
+//! a full and an incremental backup of it, an extract, and of the roles the topic's
+//! records and the database. To add one, have its binary write it, and commit the folder:
+//!
+//! ```text
+//! USHER_RELEASED=COMMIT=path/to/usher compose/stack run -- cargo test --test journeys released::
+//! ```
+
+mod format_3;
+mod staff;
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use reqwest::Method;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::process::{OPERATOR_KEY, Process, binary};
+use crate::support::roles::PARTITIONS;
+use crate::support::servers::Deployment;
+use crate::support::shop::Shop;
+use crate::support::{machine, raw_topic};
+
+/// The shop's public key, and a claim of hers until the year 2100.
+const JWKS: &str = r#"{"keys":[{"kty":"OKP","crv":"Ed25519","kid":"a","alg":"EdDSA","x":"iojj3XQJ8ZX9UtstPLpdcspnCb8dlBIb83SIAbQPb1w"}]}"#;
+pub(crate) const CLAIM_OF_ANN: &str = "eyJhbGciOiJFZERTQSIsInR5cCI6IkpXVCIsImtpZCI6ImEifQ.eyJpc3MiOiJzaG9wIiwiYXVkIjoiY2xhaW1zIiwic3ViIjoiYW5uIiwiZXhwIjo0MTAyNDQ0ODAwfQ.TQcNPejTBwxxdSMgUBDoQRSwmc7S8CQZx-50JylhlgEDYSB40_OKclUc1L0hP5DF7twhUIGF2rwChI_ZxP2YBQ";
+/// Restored in this order, they hold the same log as the data directory.
+pub(crate) const BACKUPS: [&str; 2] = ["full.usher", "incremental.usher"];
+/// How long drawing a lobby and sending what waited may take.
+const WITHIN: Duration = Duration::from_secs(60);
+
+/// What the old build answered, and what waited for it.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Told {
+    /// By path behind the openings' ids.
+    answers: Vec<(String, Value)>,
+    /// Whose claim has a place.
+    ann: String,
+    lobby: Vec<String>,
+    /// Webhooks that nobody had taken: type and subject.
+    waiting: Vec<(String, String)>,
+    /// None for releases of log format 1.
+    staff: Option<staff::Issued>,
+    /// None for releases before format 3.
+    format_3: Option<format_3::Issued>,
+}
+
+pub(crate) fn released() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
+}
+
+/// The commit and the binary that is to write what it stores, if one is.
+fn writes() -> Option<(PathBuf, String)> {
+    let told = std::env::var("USHER_RELEASED").ok()?;
+    let (commit, binary) = told.split_once('=').expect("USHER_RELEASED is COMMIT=path/to/usher");
+    fs::create_dir_all(released().join(commit)).unwrap();
+    Some((released().join(commit), binary.to_owned()))
+}
+
+/// The folders of all released commits.
+fn folders() -> Vec<PathBuf> {
+    let folders: Vec<_> = fs::read_dir(released()).unwrap().map(|entry| entry.unwrap().path()).collect();
+    assert!(!folders.is_empty());
+    folders
+}
+
+fn run(program: &str, arguments: &[&str]) {
+    let output = Command::new(program)
+        .args(arguments)
+        .env_remove("USHER_RELEASED")
+        .output()
+        .expect("the program is there");
+    assert!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr));
+}
+
+pub(crate) fn with_claims(dir: &Path) -> (String, String) {
+    let jwks = dir.join("jwks.json");
+    fs::write(&jwks, JWKS).unwrap();
+    let issuer = format!(r#"[{{issuer = "shop", audience = "claims", jwks = "{}"}}]"#, jwks.display());
+    ("USHER_CLAIMS__ISSUERS".to_owned(), issuer)
+}
+
+/// An opening whose lobby is open until the year 2100.
+async fn schedule_far(doors: &Doors, join: &str) {
+    let seats = json!([{"seat_guid": "S0", "category": "All"}]);
+    let body = json!({
+        "title": "For years", "opens_at": "2100-01-01T20:00:00Z", "closes_at": "2100-01-02T20:00:00Z",
+        "policy": {"capacity": 10, "join": join},
+        "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": [{"seats": seats}]}]}},
+        "showings": [{"showing": "evening", "title": "Evening", "starts_at": "2100-02-01T20:00:00Z", "plan": "hall"}],
+    });
+    let scheduled = doors.command(Method::PUT, "", OPERATOR_KEY, Some(body)).await;
+    assert_eq!(scheduled.status, 201, "{scheduled:?}");
+}
+
+/// Somebody books and pays, somebody waits with a claim, and five are in a lobby.
+pub(crate) async fn play(at: impl Fn(&str) -> Doors) -> Told {
+    let (evening, claims, lobby) = (at("evening"), at("claims"), at("lobby"));
+    evening.schedule(40, 10).await;
+    let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
+    visitor.join(&evening).await;
+    visitor.enter(&evening).await;
+    visitor.hold(&evening, hold, &["S7", "S8"]).await;
+    let booked = visitor.book(&evening, booking, hold).await;
+    assert_eq!(booked.status, 201, "{booked:?}");
+    schedule_far(&claims, "claim").await;
+    let ann = Visitor::new();
+    let claim = json!({ "claim": CLAIM_OF_ANN });
+    let joined = claims.command(Method::PUT, &format!("/tickets/{}", ann.ticket), "", Some(claim)).await;
+    assert_eq!(joined.status, 201, "{joined:?}");
+    schedule_far(&lobby, "anyone").await;
+    let five: Vec<Visitor> = (0..5).map(|_| Visitor::new()).collect();
+    for visitor in &five {
+        visitor.join(&lobby).await;
+    }
+    let mut answers = Vec::new();
+    for path in [
+        format!("evening/bookings/{booking}"),
+        format!("evening/tickets/{}", visitor.ticket),
+        "evening/showings/evening/seats?since=0".to_owned(),
+        format!("claims/tickets/{}", ann.ticket),
+        "lobby/draw".to_owned(),
+    ] {
+        let (opening, rest) = path.split_once('/').unwrap();
+        let doors = at(opening);
+        doors.caught_up(&booked.as_of()).await;
+        doors.caught_up(&joined.as_of()).await;
+        let answer = doors.query(&format!("/{rest}"), OPERATOR_KEY).await;
+        assert_eq!(answer.status, 200, "{path}: {answer:?}");
+        answers.push((path, answer.body));
+    }
+    Told {
+        answers,
+        staff: None,
+        format_3: None,
+        ann: ann.ticket.to_string(),
+        lobby: five.iter().map(|visitor| visitor.ticket.to_string()).collect(),
+        waiting: vec![
+            ("seats.held".to_owned(), format!("holds/{hold}")),
+            ("booking.confirmed".to_owned(), format!("bookings/{booking}")),
+        ],
+    }
+}
+
+/// Whether all that was told then is told now; more may be.
+fn still_says(then: &Value, now: &Value) -> bool {
+    match (then, now) {
+        (Value::Object(then), Value::Object(now)) => then
+            .iter()
+            .all(|(name, then)| name == "as_of" || now.get(name).is_some_and(|now| still_says(then, now))),
+        (Value::Array(then), Value::Array(now)) => {
+            then.len() == now.len() && then.iter().zip(now).all(|(then, now)| still_says(then, now))
+        }
+        _ => then == now,
+    }
+}
+
+/// All is as it was, and goes on: the place of a claim's person moves with them,
+/// the lobby is drawn with the key that was kept, and the shop is told.
+pub(crate) async fn goes_on(told: &Told, at: impl Fn(&str) -> Doors, shop: &Shop) {
+    for (path, then) in &told.answers {
+        let (opening, rest) = path.split_once('/').unwrap();
+        let now = at(opening).query(&format!("/{rest}"), OPERATOR_KEY).await;
+        assert!(now.status == 200 && still_says(then, &now.body), "{path}: {then:#}\nis now {:#}", now.body);
+    }
+    let (again, claim) = (Visitor::new(), json!({ "claim": CLAIM_OF_ANN }));
+    let path = format!("/tickets/{}", again.ticket);
+    let moved = at("claims").command(Method::PUT, &path, "", Some(claim)).await;
+    assert_eq!(moved.status, 201, "{moved:?}");
+    at("claims").caught_up(&moved.as_of()).await;
+    let left = at("claims").query(&format!("/tickets/{}", told.ann), "").await;
+    assert_eq!(left.body["moved_to"], json!(again.ticket), "{left:?}");
+    let soon = (jiff::Timestamp::now() + jiff::SignedDuration::from_secs(1)).to_string();
+    let sooner = at("lobby").patch("", OPERATOR_KEY, json!({ "opens_at": soon })).await;
+    assert_eq!(sooner.status, 200, "{sooner:?}");
+    let begun = Instant::now();
+    loop {
+        let mut numbers = Vec::new();
+        for ticket in &told.lobby {
+            numbers
+                .extend(at("lobby").query(&format!("/tickets/{ticket}"), "").await.body["number"].as_u64());
+        }
+        numbers.sort_unstable();
+        if numbers == [1, 2, 3, 4, 5] {
+            break;
+        }
+        assert!(begun.elapsed() < WITHIN, "the lobby is not drawn: {numbers:?}");
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+    shop.took_all("evening", &told.waiting, WITHIN).await;
+}
+
+fn write_told(folder: &Path, name: &str, told: &Told) {
+    fs::write(folder.join(name), format!("{}\n", serde_json::to_string_pretty(told).unwrap())).unwrap();
+}
+
+fn read_told(folder: &Path, name: &str) -> Told {
+    serde_json::from_str(&fs::read_to_string(folder.join(name)).unwrap()).unwrap()
+}
+
+/// The settings of the `serve` that wrote the fixtures. `scratch` takes the files that they name.
+fn serve_settings(data: &Path, scratch: &Path, shop: &Shop) -> Vec<(String, String)> {
+    let settings = [
+        ("USHER_DATA__DIR", data.display().to_string()),
+        ("USHER_LOG__PARTITIONS", PARTITIONS.to_string()),
+        ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
+    ];
+    let mut settings = settings.map(|(name, value)| (name.to_owned(), value)).to_vec();
+    settings.extend([shop.setting(), with_claims(scratch), staff::retired_key_setting()]);
+    settings
+}
+
+/// Has a released binary write a data directory and its backups into `folder`.
+async fn write_serve(folder: &Path, binary: &str) {
+    let (shop, dir) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let data = dir.path().join("data");
+    let [full, incremental] = BACKUPS.map(|name| dir.path().join(name).display().to_string());
+    let back_up =
+        |to: &[&str]| run(binary, &[&["log", "copy", "--from", data.to_str().unwrap()], to].concat());
+    shop.refuse();
+    let mut usher = Process::start_other(binary, &["serve"], &serve_settings(&data, dir.path(), &shop));
+    usher.ready().await;
+    let at = |opening: &str| Doors::new(vec![usher.url()], usher.url(), opening);
+    let staff = Some(staff::play(&at(staff::OPENING), || back_up(&["--to", &full])).await);
+    let format_3 = Some(format_3::play(&at(format_3::OPENING)).await);
+    write_told(folder, "serve.json", &Told { staff, format_3, ..play(at).await });
+    usher.stop().await;
+    let extract = folder.join(format_3::EXTRACT).display().to_string();
+    let log = data.to_str().unwrap();
+    run(binary, &["audit", "extract", "--log", log, "--opening", format_3::OPENING, "--to", &extract]);
+    back_up(&["--to", &incremental, "--since", &full]);
+    pack(&folder.join("serve.tar.gz"), dir.path(), &["data"]);
+    pack(&folder.join("backups.tar.gz"), dir.path(), &BACKUPS);
+}
+
+/// Log files are stored compressed, because each is preallocated to 4 MiB.
+fn pack(archive: &Path, from: &Path, names: &[&str]) {
+    run("tar", &[&["-czf", archive.to_str().unwrap(), "-C", from.to_str().unwrap()], names].concat());
+}
+
+/// Unpacks `serve.tar.gz` (a directory `data`) or `backups.tar.gz` (the files [`BACKUPS`]).
+pub(crate) fn unpack(archive: &Path, into: &Path) {
+    run("tar", &["-xzf", archive.to_str().unwrap(), "-C", into.to_str().unwrap()]);
+}
+
+/// Unpacks the data directory of the release in `folder` below `into`, and returns its path.
+pub(crate) fn unpack_serve(folder: &Path, into: &Path) -> PathBuf {
+    unpack(&folder.join("serve.tar.gz"), into);
+    into.join("data")
+}
+
+/// Starts `serve` on `data`, and checks it against `serve.json` of the release in `folder`.
+pub(crate) async fn check_serve(folder: &Path, data: &Path) {
+    let (shop, scratch) = (Shop::open().await, tempfile::tempdir().unwrap());
+    let settings = serve_settings(data, scratch.path(), &shop);
+    let usher = Process::start(&["serve"], &settings);
+    usher.ready().await;
+    let told = read_told(folder, "serve.json");
+    let at = |opening: &str| Doors::new(vec![usher.url()], usher.url(), opening);
+    goes_on(&told, at, &shop).await;
+    if let Some(issued) = &told.format_3 {
+        issued.check(&at(format_3::OPENING)).await;
+    }
+    if let Some(issued) = &told.staff {
+        issued.check(&at(staff::OPENING), data.to_str().unwrap(), &settings).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_folder_of_a_released_serve_opens_whole_and_goes_on() {
+    let _permit = machine::beside_others().await;
+    if let Some((folder, binary)) = writes() {
+        write_serve(&folder, &binary).await;
+    }
+    for folder in folders() {
+        let dir = tempfile::tempdir().unwrap();
+        check_serve(&folder, &unpack_serve(&folder, dir.path())).await;
+        if let Some(issued) = read_told(&folder, "serve.json").format_3 {
+            issued.check_extract(&folder.join(format_3::EXTRACT)).await;
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let place = async || {
+        let (mut place, shop) = (Deployment::new().await.with_receipt_key(), Shop::open().await);
+        place.environment.extend([shop.setting(), with_claims(dir.path()), staff::retired_key_setting()]);
+        (place, shop)
+    };
+    let start = async |binary: &str, place: &Deployment| {
+        let mut migrate = Process::start_other(binary, &["migrate"], &place.environment);
+        assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+        let roles = ["command", "projector", "query"]
+            .map(|role| Process::start_other(binary, &[role], &place.environment));
+        for role in &roles {
+            role.ready().await;
+        }
+        roles
+    };
+    if let Some((folder, binary)) = writes() {
+        let (place, shop) = place().await;
+        shop.refuse();
+        let mut roles = start(&binary, &place).await;
+        let at = |opening: &str| Doors::new(vec![roles[0].url()], roles[2].url(), opening);
+        let staff = Some(staff::play(&at(staff::OPENING), || ()).await);
+        let format_3 = Some(format_3::play(&at(format_3::OPENING)).await);
+        let told = Told { staff, format_3, ..play(at).await };
+        for role in &mut roles {
+            role.stop().await;
+        }
+        write_told(&folder, "roles.json", &told);
+        raw_topic::save(&place, &folder.join("topic.jsonl"));
+        let sql = folder.join("database.sql").display().to_string();
+        run("pg_dump", &["--no-owner", "--inserts", "--file", &sql, place.told("USHER_POSTGRES__URL")]);
+    }
+    for folder in folders() {
+        let (place, shop) = place().await;
+        raw_topic::restore(&place, &folder.join("topic.jsonl")).await;
+        let sql = folder.join("database.sql").display().to_string();
+        run(
+            "psql",
+            &["--quiet", "--set", "ON_ERROR_STOP=1", "--file", &sql, place.told("USHER_POSTGRES__URL")],
+        );
+        let roles = start(binary(), &place).await;
+        let told = read_told(&folder, "roles.json");
+        let at = |opening: &str| Doors::new(vec![roles[0].url()], roles[2].url(), opening);
+        // Views in Redis are made anew.
+        at("evening").caught_up(told.answers[0].1["as_of"].as_str().unwrap()).await;
+        at("claims").caught_up(told.answers[3].1["as_of"].as_str().unwrap()).await;
+        goes_on(&told, at, &shop).await;
+        if let Some(issued) = &told.format_3 {
+            issued.check(&at(format_3::OPENING)).await;
+        }
+        if let Some(issued) = &told.staff {
+            issued.check(&at(staff::OPENING), "kafka", &place.environment).await;
+        }
+    }
+}

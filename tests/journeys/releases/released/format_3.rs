@@ -1,0 +1,185 @@
+//! What releases store from event format 3 on: fares, slow payments, partial check-ins, replaced
+//! codes, withheld seats, the waitlist, sources and removals.
+
+use std::fs;
+use std::path::Path;
+
+use reqwest::Method;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use super::staff::{call, command, text};
+use super::still_says;
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::process::{OPERATOR_KEY, succeeds};
+
+pub(super) const OPENING: &str = "fares";
+/// The file with this opening's extract.
+pub(super) const EXTRACT: &str = "extract.usher";
+const SCRIPT_ADDRESS: &str = "203.0.113.7";
+
+/// What the released build handed out.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Issued {
+    replaced_code: String,
+    /// Its seat S1 is checked in, and S2 is not.
+    code: String,
+    receipt: String,
+    as_of: String,
+    /// Query responses, by path below the opening.
+    responses: Vec<(String, Value)>,
+}
+
+fn won(amount: u32) -> Value {
+    json!({"amount": amount, "currency": "KRW"})
+}
+
+/// S0 is a house seat.
+fn hall(seats: u32) -> (Value, Value) {
+    let details = json!({
+        "kinds": {"S0": "house"},
+        "category_prices": {"All": won(12_000)},
+        "ticket_types": [{"name": "Adult"}, {"name": "Youth", "category_prices": {"All": won(9_000)}}],
+    });
+    (super::staff::hall(seats), details)
+}
+
+async fn staff(doors: &Doors, route: &str, body: Value) -> Value {
+    command(doors, route, OPERATOR_KEY, Some(body).filter(|body| !body.is_null())).await
+}
+
+async fn schedule(doors: &Doors) {
+    let (seating, details) = hall(5);
+    let opening = json!({
+        "title": "Fares", "poster": "https://example.com/poster.png",
+        "opens_at": jiff::Timestamp::now().to_string(), "closes_at": "2100-01-02T20:00:00Z",
+        "policy": {
+            "max_payment_s": 86_400, "max_per_source": 10, "max_per_source_after_draw": 100, "rejoin": true,
+            "only_while_seats_last": true, "return_within_s": 600, "waitlist_enter_within_s": 1_800,
+            "phases": [{"starts_at": "2099-01-01T00:00:00Z", "join": "claim", "groups": ["fan-club"]}],
+        },
+        "plans": {"hall": seating}, "details": {"hall": details},
+        "showings": [{
+            "showing": "evening", "title": "Evening", "plan": "hall",
+            "starts_at": "2100-02-01T20:00:00Z", "ends_at": "2100-02-01T22:00:00Z",
+            "venue": "Gangnam", "region": "Seoul", "external_id": "show-1",
+            "prices": {"category_prices": {"All": won(13_000)}},
+        }],
+    });
+    staff(doors, "PUT ", opening).await;
+}
+
+/// Books two seats, one as a Youth, after a swap and a failed slow payment. A second payment is due back.
+async fn sell(doors: &Doors, merchant: &str, visitor: &Visitor, [first, second]: [&str; 2]) -> Uuid {
+    let (hold, payment, booking) = (Uuid::new_v4(), Uuid::new_v4(), Uuid::new_v4());
+    visitor.join(doors).await;
+    visitor.enter(doors).await;
+    visitor.hold(doors, hold, &[first]).await;
+    let swap = json!({"seats": [first, second], "ticket_types": {second: "Youth"}});
+    command(doors, &format!("PATCH /holds/{hold}"), &visitor.secret, Some(swap)).await;
+    let pay_by = (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(1)).to_string();
+    staff(doors, &format!("PUT /holds/{hold}/payments/{payment}"), json!({"pay_by": pay_by})).await;
+    staff(doors, &format!("DELETE /holds/{hold}/payments/{payment}"), Value::Null).await;
+    let amounts = json!({first: won(10_000), second: won(8_000)});
+    let paid = |reference: &str| json!({"hold": hold, "payment_reference": reference, "paid": amounts});
+    command(doors, &format!("PUT /bookings/{booking}"), merchant, Some(paid("first"))).await;
+    let again = format!("/bookings/{}", Uuid::new_v4());
+    let again = doors.command(Method::PUT, &again, merchant, Some(paid("second"))).await;
+    assert_eq!(again.body["type"], "urn:usher:problem:refund-due", "{again:?}");
+    booking
+}
+
+/// Writes every event type and version that format 3 added, but for key changes, which `staff` makes.
+pub(super) async fn play(doors: &Doors) -> Issued {
+    schedule(doors).await;
+    let key = json!({"name": "merchant-2", "role": "merchant"});
+    let merchant = text(&call(doors, "POST /v1/keys", OPERATOR_KEY, Some(key)).await["key"]);
+    let script = doors.behind_proxy(SCRIPT_ADDRESS);
+    let (ann, bob, waitlisted, scripted) = (Visitor::new(), Visitor::new(), Visitor::new(), Visitor::new());
+    let booking = sell(doors, &merchant, &ann, ["S1", "S3"]).await;
+    staff(doors, &format!("PATCH /bookings/{booking}"), json!({"seats": ["S1", "S2"]})).await;
+    let cancelled = sell(doors, &merchant, &bob, ["S3", "S4"]).await;
+
+    // The hall is sold out, so these wait.
+    waitlisted.join(doors).await;
+    let waitlist = format!("PUT /tickets/{}/waitlist", waitlisted.ticket);
+    command(doors, &waitlist, &waitlisted.secret, None).await;
+    for visitor in [&scripted, &Visitor::new()] {
+        visitor.join(&script).await;
+    }
+    let source = text(&staff(doors, "POST /source-reports", json!({})).await["sources"][0]["source"]);
+
+    let ask = async |route: String| command(doors, &route, &ann.secret, Some(json!({}))).await;
+    let replaced_code = text(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
+    staff(doors, &format!("DELETE /bookings/{booking}/code"), Value::Null).await;
+    let code = text(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
+    let (undone, (seating, details)) = (Uuid::new_v4(), hall(6));
+    for (route, body) in [
+        (format!("DELETE /sources/{source}/tickets?block=true&reason=script"), Value::Null),
+        (format!("PUT /check-ins/{undone}"), json!({"code": code, "seats": ["S2"]})),
+        (format!("DELETE /check-ins/{undone}"), Value::Null),
+        (format!("PUT /check-ins/{}", Uuid::new_v4()), json!({"code": code, "seats": ["S1"]})),
+        (format!("DELETE /bookings/{cancelled}/seats/S4"), Value::Null),
+        ("PATCH /showings/evening/seats".to_owned(), json!({"free": ["S0"]})),
+    ] {
+        staff(doors, &route, body).await;
+    }
+    // The house seat goes to the waitlist.
+    assert_eq!(waitlisted.enter(doors).await.status, 201);
+    let late =
+        json!({"title": "Late", "starts_at": "2100-02-02T20:00:00Z", "plan": "larger", "venue": "Jamsil"});
+    let mut as_of = String::new();
+    for (route, body) in [
+        ("PATCH ", json!({"poster": "https://example.com/new.png"})),
+        ("PATCH /policy", json!({"max_per_source": 5})),
+        ("PUT /plans/larger", json!({"seating": seating, "details": details})),
+        ("PATCH /showings/evening", json!({"plan": "larger"})),
+        ("PATCH /showings/evening", json!({"prices": {"category_prices": {"All": won(14_000)}}})),
+        ("PUT /showings/late", late),
+    ] {
+        as_of = text(&staff(doors, route, body).await["as_of"]);
+    }
+    let receipt = text(&ask(format!("POST /tickets/{}/receipt", ann.ticket)).await["receipt"]);
+
+    doors.caught_up(&as_of).await;
+    let mut responses = Vec::new();
+    for path in ["/bookings", "/refunds", "/showings", &format!("/tickets/{}", scripted.ticket)] {
+        let response = doors.query(&format!("{path}?after={as_of}"), OPERATOR_KEY).await;
+        assert_eq!(response.status, 200, "{path}: {response:?}");
+        responses.push((path.to_owned(), response.body));
+    }
+    Issued { replaced_code, code, receipt, as_of, responses }
+}
+
+impl Issued {
+    /// Everything behaves as it did under the released build.
+    pub(super) async fn check(&self, doors: &Doors) {
+        doors.caught_up(&self.as_of).await;
+        for (path, then) in &self.responses {
+            let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;
+            assert!(still_says(then, &now), "{path}: {then:#}\nis now {now:#}");
+        }
+        for (code, seat, problem) in [
+            (&self.replaced_code, "S2", json!("urn:usher:problem:code-replaced")),
+            (&self.code, "S1", json!("urn:usher:problem:already-in")),
+            (&self.code, "S2", Value::Null),
+        ] {
+            let (path, body) =
+                (format!("/check-ins/{}", Uuid::new_v4()), json!({"code": code, "seats": [seat]}));
+            let response = doors.command(Method::PUT, &path, OPERATOR_KEY, Some(body)).await;
+            assert_eq!(response.body["type"], problem, "{seat}: {response:?}");
+        }
+        let refused = Visitor::new().join(&doors.behind_proxy(SCRIPT_ADDRESS)).await;
+        assert_eq!(refused.body["type"], "urn:usher:problem:source-blocked", "{refused:?}");
+    }
+
+    /// The extract passes the audit and verifies the receipt, without any settings.
+    pub(super) async fn check_extract(&self, extract: &Path) {
+        let receipt = tempfile::NamedTempFile::new().unwrap();
+        fs::write(&receipt, &self.receipt).unwrap();
+        for audit in [&["audit", "receipt", receipt.path().to_str().unwrap()][..], &["audit", "check"]] {
+            succeeds(&[audit, &["--log", extract.to_str().unwrap()]].concat(), &[]).await;
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! What releases store from log format 2 on: staff actions, API keys, and the keys
+//! behind door codes, receipts and passes.
+
+use std::fs;
+
+use reqwest::Method;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use super::still_says;
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::process::{OPERATOR_KEY, succeeds};
+
+pub(super) const OPENING: &str = "staff";
+/// An operator key that is revoked although it stays in the settings.
+const RETIRED_KEY: &str = "retired-key-retired-key-retired-key";
+const RETIRED_SHA256: &str = "c60ce955f66808ca48629673de73de986b325f77b3ae33416838e95045ad4e85";
+
+pub(super) fn retired_key_setting() -> (String, String) {
+    let keys = format!(r#"[{{name = "retired", kind = "operator", sha256 = "{RETIRED_SHA256}"}}]"#);
+    ("USHER_AUTH__KEYS".to_owned(), keys)
+}
+
+/// What the released build handed out.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Issued {
+    door_key: String,
+    revoked_key: String,
+    used_code: String,
+    unused_code: String,
+    receipt: String,
+    pass_key: Value,
+    as_of: String,
+    /// Query responses, by path below the opening.
+    responses: Vec<(String, Value)>,
+}
+
+/// Sends a `route` like `GET /v1/keys` to the instance that takes commands, and expects success.
+pub(super) async fn call(doors: &Doors, route: &str, key: &str, body: Option<Value>) -> Value {
+    let (method, path) = route.split_once(' ').unwrap();
+    let request = doors.client.request(method.parse().unwrap(), format!("{}{path}", doors.commands[0]));
+    let mut request = request.bearer_auth(key).header("Idempotency-Key", Uuid::new_v4().to_string());
+    if let Some(body) = body {
+        request = request.json(&body);
+    }
+    let response = request.send().await.unwrap();
+    assert!(response.status().is_success(), "{route}: {}", response.text().await.unwrap());
+    response.json().await.unwrap()
+}
+
+/// The same with a path below the opening.
+pub(super) async fn command(doors: &Doors, route: &str, key: &str, body: Option<Value>) -> Value {
+    call(doors, &route.replace(' ', &format!(" /v1/openings/{}", doors.opening)), key, body).await
+}
+
+pub(super) fn text(value: &Value) -> String {
+    value.as_str().unwrap().to_owned()
+}
+
+pub(super) fn hall(seats: u32) -> Value {
+    let seats: Vec<_> =
+        (0..seats).map(|n| json!({"seat_guid": format!("S{n}"), "category": "All"})).collect();
+    json!({"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": [{"seats": seats}]}]})
+}
+
+struct Sale {
+    booking: Uuid,
+    code: String,
+    receipt: String,
+}
+
+/// Sells a seat to a visitor whose first payment fails.
+async fn sell(doors: &Doors, merchant: &str, seat: &str) -> Sale {
+    let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
+    visitor.join(doors).await;
+    visitor.enter(doors).await;
+    visitor.hold(doors, hold, &[seat]).await;
+    let payment = Uuid::new_v4();
+    for method in ["PUT", "DELETE"] {
+        command(doors, &format!("{method} /holds/{hold}/payments/{payment}"), merchant, None).await;
+    }
+    let paid = json!({"hold": hold, "payment_reference": format!("paid for {seat}"), "seats": [seat]});
+    command(doors, &format!("PUT /bookings/{booking}"), merchant, Some(paid)).await;
+    let ask = async |route: String| command(doors, &route, &visitor.secret, Some(json!({}))).await;
+    let code = text(&ask(format!("POST /bookings/{booking}/code")).await["code"]);
+    let receipt = text(&ask(format!("POST /tickets/{}/receipt", visitor.ticket)).await["receipt"]);
+    Sale { booking, code, receipt }
+}
+
+/// Writes every event type that format 2 added. `halfway` runs after the first sale,
+/// before its check-in and before any key is revoked.
+pub(super) async fn play(doors: &Doors, halfway: impl FnOnce()) -> Issued {
+    let opening = json!({
+        "title": "Staff at work", "titles": {"ko": "근무 중"},
+        "opens_at": jiff::Timestamp::now().to_string(), "closes_at": "2100-01-02T20:00:00Z",
+        "policy": {"booking_names_seats": true},
+        "plans": {"hall": hall(6), "larger": hall(7)},
+        "details": {"hall": {"kinds": {"S0": "house"}}, "larger": {"kinds": {"S0": "house"}}},
+        "showings": [{
+            "showing": "evening", "title": "Evening", "starts_at": "2100-02-01T20:00:00Z",
+            "time_zone": "Asia/Seoul", "plan": "hall",
+        }],
+    });
+    command(doors, "PUT ", RETIRED_KEY, Some(opening)).await;
+    let create = async |role: &str| {
+        let wanted = json!({"name": format!("{role}-1"), "role": role});
+        text(&call(doors, "POST /v1/keys", OPERATOR_KEY, Some(wanted)).await["key"])
+    };
+    let (merchant, revoked_key) = (create("merchant").await, create("operator").await);
+    let used = sell(doors, &merchant, "S1").await;
+    halfway();
+
+    let door_key = create("door").await;
+    let (unused, refunded) = (sell(doors, &merchant, "S2").await, sell(doors, &merchant, "S3").await);
+    let mut as_of = String::new();
+    for (route, body) in [
+        (format!("PUT /check-ins/{}", Uuid::new_v4()), Some(json!({"code": used.code}))),
+        (format!("PATCH /bookings/{}", unused.booking), Some(json!({"seats": ["S4"]}))),
+        (format!("DELETE /bookings/{}", refunded.booking), None),
+        (format!("PUT /refunds/{}.0/payment", refunded.booking), None),
+        ("PATCH /showings/evening/seats".to_owned(), Some(json!({"free": ["S0"]}))),
+        ("PATCH /showings/evening".to_owned(), Some(json!({"title": "Late evening"}))),
+        ("PATCH /showings/evening".to_owned(), Some(json!({"plan": "larger"}))),
+    ] {
+        as_of = text(&command(doors, &route, &revoked_key, body).await["as_of"]);
+    }
+    for name in ["operator-1", "retired"] {
+        call(doors, &format!("DELETE /v1/keys/{name}"), OPERATOR_KEY, None).await;
+    }
+    doors.caught_up(&as_of).await;
+    let mut responses = Vec::new();
+    for path in ["/bookings", "/refunds", "/showings"] {
+        let response = doors.query(&format!("{path}?after={as_of}"), OPERATOR_KEY).await;
+        assert_eq!(response.status, 200, "{path}: {response:?}");
+        responses.push((path.to_owned(), response.body));
+    }
+    let pass_key = call(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await["keys"][0].take();
+    let (used_code, unused_code, receipt) = (used.code, unused.code, unused.receipt);
+    Issued { door_key, revoked_key, used_code, unused_code, receipt, pass_key, as_of, responses }
+}
+
+impl Issued {
+    /// Everything behaves as it did under the released build. `log` is for `usher audit`.
+    pub(super) async fn check(&self, doors: &Doors, log: &str, environment: &[(String, String)]) {
+        doors.caught_up(&self.as_of).await;
+        for (path, then) in &self.responses {
+            let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;
+            assert!(still_says(then, &now), "{path}: {then:#}\nis now {now:#}");
+        }
+        for (key, code, status) in [
+            (RETIRED_KEY, &self.unused_code, 401),
+            (&self.revoked_key, &self.unused_code, 401),
+            (&self.door_key, &self.used_code, 409),
+            (&self.door_key, &self.unused_code, 201),
+        ] {
+            let path = format!("/check-ins/{}", Uuid::new_v4());
+            let response = doors.command(Method::PUT, &path, key, Some(json!({"code": code}))).await;
+            assert_eq!(response.status, status, "with {key}: {response:?}");
+        }
+        let published = call(doors, "GET /.well-known/jwks.json", OPERATOR_KEY, None).await;
+        assert!(published["keys"].as_array().unwrap().contains(&self.pass_key), "{published}");
+        let receipt = tempfile::NamedTempFile::new().unwrap();
+        fs::write(&receipt, &self.receipt).unwrap();
+        for audit in [&["audit", "receipt", receipt.path().to_str().unwrap()][..], &["audit", "check"]] {
+            succeeds(&[audit, &["--log", log]].concat(), environment).await;
+        }
+    }
+}

@@ -1,0 +1,213 @@
+//! An upgrade, and going back, one instance after the other while people buy.
+//! The older binaries are built by `.ci/released`, which `.ci/trials` calls.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use reqwest::Method;
+use serde_json::json;
+use uuid::Uuid;
+
+use crate::failures::outages::complains;
+use crate::support::crowd::{Doors, Load, Visitor};
+use crate::support::machine;
+use crate::support::process::{OPERATOR_KEY, Process, binary, succeeds, until};
+use crate::support::roles::Roles;
+use crate::support::sale::{Sale, fill_lobbies, opening_per_partition, owners};
+use crate::support::servers::Deployment;
+
+/// Within this something is acknowledged again and again.
+const GOES_ON_WITHIN: Duration = Duration::from_secs(60);
+
+/// Begins to pay for a hold, which a9d1706 does not know; the answer's status and problem.
+async fn pay(doors: &Doors) -> (u16, String) {
+    let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
+    visitor.join(doors).await;
+    visitor.enter(doors).await;
+    let held = visitor.hold(doors, hold, &["S2999"]).await;
+    assert_eq!(held.status, 201, "{held:?}");
+    let path = format!("/holds/{hold}/payments/{}", Uuid::new_v4());
+    let answer =
+        doors.once(&doors.commands[0], Method::PUT, &path, OPERATOR_KEY, Some(json!({}))).await.unwrap();
+    let released = doors.command(Method::DELETE, &format!("/holds/{hold}"), &visitor.secret, None).await;
+    assert_eq!(released.status, 200, "{released:?}");
+    (answer.status, answer.body["type"].as_str().unwrap_or_default().to_owned())
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial with the binary of a9d1706"]
+async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_buy() {
+    let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
+    // As docs/formats.md says: the tables and the views first, while all else is old.
+    let mut roles = Roles::start(&place, 0).await;
+    let start = |role: &str| Process::start_other(&old, &[role], &place.environment);
+    roles.commands = vec![start("command"), start("command")];
+    let mut older_query = start("query");
+    for process in roles.commands.iter().chain([&older_query]) {
+        process.ready().await;
+    }
+    let mut doors = roles.doors("journey");
+    doors.schedule(3_000, 200).await;
+    let load = Load::start(&doors, 8, 2_999);
+    load.go_on(100, GOES_ON_WITHIN).await;
+
+    for turn in ["the upgrade", "the same again after going back"] {
+        roles.commands[0].replace_by(binary()).await;
+        roles.commands[0].ready().await;
+        let said = complains(&roles.commands[0], "versions").await;
+        assert!(said.contains("an older usher runs at 127.0.0.1"), "{said}");
+        load.go_on(100, GOES_ON_WITHIN).await;
+        roles.commands[1].replace_by(binary()).await;
+        for command in &roles.commands {
+            command.ready().await;
+        }
+        load.go_on(100, GOES_ON_WITHIN).await;
+        println!("{turn}: {:?}", doors.seen());
+        if turn == "the upgrade" {
+            for command in &mut roles.commands {
+                command.replace_by(&old).await;
+                command.ready().await;
+                load.go_on(100, GOES_ON_WITHIN).await;
+            }
+        }
+    }
+    // The older query reads what the newer projector writes.
+    let last = Visitor::new().join(&doors).await.as_of();
+    doors.query = older_query.url();
+    doors.caught_up(&last).await;
+    older_query.stop().await;
+    let acknowledged = load.stop().await;
+    doors.query = roles.query.url();
+    roles.check(&doors, &acknowledged).await;
+    println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.seen());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial with the binary of a9d1706"]
+async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
+    let old = std::env::var("USHER_OLDER").expect("USHER_OLDER is what `.ci/released a9d1706` built");
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
+    let roles = Roles::start(&place, 1).await;
+    let mut older = Process::start_other(&old, &["command"], &place.environment);
+    older.ready().await;
+    complains(&roles.commands[0], "versions").await;
+    let doors = roles.doors("journey");
+    doors.schedule(3_000, 200).await;
+    // Who owns the partition may be the older one, which has no such route.
+    let (status, problem) = pay(&doors).await;
+    assert!(
+        matches!((status, &*problem), (503, "urn:usher:problem:older-instances") | (404, _)),
+        "{status} {problem}"
+    );
+    older.stop().await;
+    while pay(&doors).await.0 == 503 {
+        tokio::time::sleep(Duration::from_millis(200)).await;
+    }
+    assert_eq!(pay(&doors).await.0, 201);
+}
+
+/// The steps of "Upgrades" in docs/operations.md, starting with every role on the release.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial with the binary of 128acf0"]
+async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people_buy() {
+    let old = std::env::var("USHER_PREVIOUS").expect("USHER_PREVIOUS is what `.ci/released 128acf0` built");
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await;
+    let mut roles = Roles::start_other(&old, &place, 2).await;
+    let mut second_projector = Process::start_other(&old, &["projector"], &place.environment);
+    second_projector.ready().await;
+    let doors = roles.doors("journey");
+    doors.schedule(3_000, 200).await;
+    let load = Load::start(&doors, 8, 2_999);
+    let sale_goes_on = async || {
+        load.go_on(100, GOES_ON_WITHIN).await;
+        doors.caught_up(&Visitor::new().join(&doors).await.as_of()).await;
+    };
+    let replace = async |process: &mut Process, program: &str| {
+        process.replace_by(program).await;
+        process.ready().await;
+        sale_goes_on().await;
+    };
+    sale_goes_on().await;
+
+    succeeds(&["migrate"], &place.environment).await;
+    sale_goes_on().await;
+    replace(&mut roles.projector, binary()).await;
+    replace(&mut second_projector, binary()).await;
+    // No key was ever changed, so `command` can be rolled back even after the last old instance has stopped.
+    for program in [binary(), &old, binary()] {
+        for command in &mut roles.commands {
+            replace(command, program).await;
+        }
+    }
+    replace(&mut roles.query, binary()).await;
+
+    let acknowledged = load.stop().await;
+    roles.check(&doors, &acknowledged).await;
+    succeeds(&["audit", "check", "--log", "kafka"], &place.environment).await;
+    println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.seen());
+}
+
+/// With every partition on sale, old and new instances forward every kind of visitor command to each other.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial with the binary of 3b93b69"]
+async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions_own_partitions() {
+    let old = std::env::var("USHER_LATEST").expect("USHER_LATEST is what `.ci/released 3b93b69` built");
+    let _permit = machine::alone().await;
+    let place = Deployment::new().await.with_receipt_key();
+    let mut roles = Roles::start_other(&old, &place, 2).await;
+    // Release 0.3.0 grants quiet intervals in a lobby of 500 or more.
+    let lobbies = fill_lobbies(&roles, &place, 510).await;
+    let sale = Sale::start(&roles, &place).await;
+    sale.sell(2).await;
+
+    succeeds(&["migrate"], &place.environment).await;
+    roles.projector.replace_by(binary()).await;
+    roles.projector.ready().await;
+    let (old_version, new_version) = ("0.3.0", env!("CARGO_PKG_VERSION"));
+    let mut versions = [old_version; 2];
+    for (program, version) in [(binary(), new_version), (&old, old_version), (binary(), new_version)] {
+        for at in 0..2 {
+            sale.route_to([&roles.commands[1 - at]]);
+            roles.commands[at].replace_by(program).await;
+            roles.commands[at].ready().await;
+            sale.route_to(&roles.commands);
+            versions[at] = version;
+            let expected: BTreeSet<_> =
+                roles.commands.iter().map(Process::url).zip(versions.map(str::to_owned)).collect();
+            until("both instances to own partitions", async || {
+                let owners = owners(&roles, &place).await.into_iter();
+                owners.map(|takeover| (takeover.address, takeover.version)).collect::<BTreeSet<_>>()
+                    == expected
+            })
+            .await;
+            // One purchase is under way, and the next two reach both instances with every command.
+            sale.sell(3).await;
+            for ((doors, visitor), owner) in lobbies.iter().zip(owners(&roles, &place).await) {
+                for instance in &roles.commands {
+                    let doors = Doors { commands: vec![instance.url()], ..doors.clone() };
+                    let path = format!("/tickets/{}/presence?quiet=true", visitor.ticket);
+                    let response = doors.command(Method::POST, &path, &visitor.secret, None).await;
+                    assert_eq!(response.body["state"], "lobby", "{versions:?}: {response:?}");
+                    let is_quiet = response.body.get("quiet").is_some();
+                    assert!(!is_quiet || owner.version == old_version, "{versions:?}: {response:?}");
+                }
+            }
+        }
+    }
+    roles.query.replace_by(binary()).await;
+    roles.query.ready().await;
+
+    let outcome = sale.end(&roles, &place).await;
+    for doors in opening_per_partition(&roles, &place, "sale") {
+        let last = Visitor::new().join(&doors).await.as_of();
+        doors.caught_up(&last).await;
+        let views =
+            ["audit", "check", "--log", "kafka", "--opening", &doors.opening, "--views", &doors.query];
+        succeeds(&views, &place.environment).await;
+    }
+    assert!(!outcome.retries.keys().any(|cause| cause.contains("older-instances")), "{:?}", outcome.retries);
+}

@@ -1,0 +1,138 @@
+//! More who want a connection than there are files to open.
+
+use std::time::{Duration, Instant};
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::TcpStream;
+
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::{OPERATOR_KEY, Process};
+
+/// How long anybody waits for anything.
+const PATIENCE: Duration = Duration::from_secs(120);
+
+/// `serve` with an opening, started with limits of open files.
+async fn limited(dir: &tempfile::TempDir, limits: &str) -> (Process, Doors) {
+    let settings = [
+        ("USHER_DATA__DIR", dir.path().display().to_string()),
+        ("USHER_LOG__PARTITIONS", "4".to_owned()),
+        ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
+    ];
+    let settings = settings.map(|(name, value)| (name.to_owned(), value));
+    let limits = format!("{limits} && exec \"$0\" \"$@\"");
+    let usher = Process::start_by(&["bash", "-c", &limits], &["serve"], &settings);
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let scheduled = doors.schedule(40, 10).await;
+    doors.caught_up(&scheduled.as_of()).await;
+    (usher, doors)
+}
+
+/// Opens a page that listens, and reads until `wanted` or the end of what is
+/// sent.
+async fn listen(usher: &Process, wanted: &str) -> (TcpStream, String) {
+    let opened = async {
+        let address = usher.url().replace("http://", "");
+        let mut page = TcpStream::connect(address).await.unwrap();
+        page.write_all(
+            b"GET /v1/openings/journey/updates HTTP/1.1\r\nhost: usher\r\nconnection: close\r\n\r\n",
+        )
+        .await
+        .unwrap();
+        let mut text = Vec::new();
+        while !String::from_utf8_lossy(&text).contains(wanted) && page.read_buf(&mut text).await.unwrap() > 0
+        {
+        }
+        (page, String::from_utf8(text).unwrap())
+    };
+    tokio::time::timeout(PATIENCE, opened).await.expect("every page is answered")
+}
+
+/// Whether a health check is answered.
+async fn live(usher: &Process) -> bool {
+    let answer = reqwest::get(format!("{}/health/live", usher.url())).await;
+    answer.is_ok_and(|answer| answer.status() == 200)
+}
+
+/// Asks for the health and joins, each over a connection of its own.
+async fn others_are_served(usher: &Process, doors: &Doors) {
+    assert!(live(usher).await);
+    let anew = Doors::new(doors.commands.clone(), doors.query.clone(), &doors.opening);
+    let ticket = format!("/tickets/{}", Visitor::new().ticket);
+    let joined = anew.once(&usher.url(), Method::PUT, &ticket, "", Some(json!({}))).await;
+    assert_eq!(joined.unwrap().status, 201);
+}
+
+/// Waits until `usher` has logged so.
+async fn logged(usher: &Process, line: &str) {
+    let begun = Instant::now();
+    while !usher.log().contains(line) {
+        assert!(begun.elapsed() < PATIENCE, "never logged: {line}");
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+#[tokio::test]
+async fn more_pages_listen_than_the_soft_limit_of_open_files_had_room_for() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let (mut usher, doors) = limited(&dir, "ulimit -Sn 128").await;
+    let mut pages = Vec::new();
+    for _ in 0..500 {
+        let (page, text) = listen(&usher, "event: status").await;
+        assert!(text.starts_with("HTTP/1.1 200 OK"), "{text}");
+        pages.push(page);
+    }
+    others_are_served(&usher, &doors).await;
+    assert!(!usher.log().contains("WARN"), "{}", usher.log());
+    usher.stop().await;
+}
+
+#[tokio::test]
+async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_others_are_served() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let (mut usher, doors) = limited(&dir, "ulimit -n 300").await;
+    let (mut pages, mut refused) = (Vec::new(), 0);
+    for _ in 0..250 {
+        let (page, text) = listen(&usher, "event: status").await;
+        if text.starts_with("HTTP/1.1 200 OK") {
+            pages.push(page);
+            continue;
+        }
+        assert!(text.starts_with("HTTP/1.1 503 Service Unavailable"), "{text}");
+        assert!(text.contains("retry-after: "), "{text}");
+        refused += 1;
+    }
+    assert!(pages.len() > 50 && refused > 50, "{} listen, {refused} do not", pages.len());
+    // Who says nothing takes the last places; then they are refused unheard.
+    let address = usher.url().replace("http://", "");
+    let mut silent = Vec::new();
+    for _ in 0..300 {
+        silent.push(TcpStream::connect(&address).await.unwrap());
+    }
+    let last = silent.last_mut().unwrap();
+    // Short, because an idle connection is eventually closed as well.
+    let ended = tokio::time::timeout(Duration::from_secs(20), last.read_to_end(&mut Vec::new())).await;
+    ended.expect("it is refused at once").unwrap();
+    // Those before it had a moment to say something short.
+    let begun = Instant::now();
+    while !live(&usher).await {
+        assert!(begun.elapsed() < PATIENCE, "nobody is heard any more");
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+    others_are_served(&usher, &doors).await;
+    let said: Value = usher.readiness().await.unwrap();
+    assert!(said["parts"]["connections"].as_str().unwrap().contains("open file limit"), "{said}");
+
+    drop((pages, silent));
+    logged(&usher, "accepting connections again").await;
+    assert_eq!(usher.log().matches("connection limit reached").count(), 1, "{}", usher.log());
+    assert_eq!(usher.readiness().await.unwrap()["parts"]["connections"], Value::Null);
+    let (_page, text) = listen(&usher, "event: status").await;
+    assert!(text.starts_with("HTTP/1.1 200 OK"), "{text}");
+    usher.stop().await;
+}

@@ -1,0 +1,165 @@
+//! Several projectors divide the partitions, and take over from each other.
+
+use std::collections::BTreeSet;
+use std::time::{Duration, Instant};
+
+use usher_events::ids::OpeningId;
+use usher_log::partition::partition_of;
+
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::{OPERATOR_KEY, Process};
+use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::servers::Deployment;
+
+const PATIENCE: Duration = Duration::from_secs(120);
+
+/// Polls until `condition` holds.
+pub(crate) async fn eventually(what: &str, condition: impl AsyncFn() -> bool) {
+    let begun = Instant::now();
+    while !condition().await {
+        assert!(begun.elapsed() < PATIENCE, "timed out waiting until {what}");
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+}
+
+/// The sum of a metric's series; none if it has none.
+async fn metric(process: &Process, name: &str) -> Option<u32> {
+    let text = reqwest::get(format!("{}/metrics", process.url())).await.ok()?.text().await.ok()?;
+    let series = text.lines().filter(|line| line.starts_with(name));
+    series.map(|line| line.rsplit(' ').next().unwrap().parse::<u32>().unwrap()).reduce(|a, b| a + b)
+}
+
+/// Waits until the projectors have these numbers of partitions, in ascending order.
+pub(crate) async fn divided(projectors: &[&Process], expected: &[u32]) {
+    eventually(&format!("the partitions are divided as {expected:?}"), async || {
+        let mut counts = Vec::new();
+        for projector in projectors {
+            counts.extend(metric(projector, "usher_projector_partitions").await);
+        }
+        counts.sort_unstable();
+        counts == expected
+    })
+    .await;
+}
+
+/// Schedules one opening in each partition.
+async fn openings(roles: &Roles) -> Vec<Doors> {
+    let mut openings = Vec::new();
+    for partition in 0..PARTITIONS {
+        let mut names = (0..1_000).map(|n| format!("opening-{n}"));
+        let name = names.find(|name| partition_of(&OpeningId::new(name).unwrap(), PARTITIONS) == partition);
+        let doors = roles.doors(&name.unwrap());
+        doors.schedule_in(1_000, 4, 1).await;
+        openings.push(doors);
+    }
+    openings
+}
+
+/// A new join reaches every view of each opening, and `/views` says so.
+async fn joins_are_projected(openings: &[Doors]) {
+    for doors in openings {
+        let as_of = Visitor::new().join(doors).await.as_of();
+        eventually(&format!("all views have {as_of}"), async || {
+            let lag = doors.query("/views", OPERATOR_KEY).await;
+            lag.as_of() == as_of
+                && lag.body["views"].as_object().unwrap().values().all(|view| view["behind"] == 0)
+        })
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_dies() {
+    let _permit = machine::beside_others().await;
+    let place = Deployment::new().await;
+    let mut roles = Roles::start(&place, 1).await;
+    let mut other = Process::start(&["projector"], &place.environment);
+    divided(&[&roles.projector, &other], &[2, 2]).await;
+    let openings = openings(&roles).await;
+    joins_are_projected(&openings).await;
+    let conflicts = async || {
+        let name = "usher_projection_refused_total";
+        (metric(&roles.projector, name).await, metric(&other, name).await)
+    };
+    let before = conflicts().await;
+    joins_are_projected(&openings).await;
+    assert_eq!(conflicts().await, before, "each record is applied by one instance");
+
+    other.signal("STOP");
+    joins_are_projected(&openings).await;
+    assert_eq!(roles.projector.readiness().await.unwrap()["ready"], true);
+    other.signal("CONT");
+    divided(&[&roles.projector, &other], &[2, 2]).await;
+    joins_are_projected(&openings).await;
+    for projector in [&roles.projector, &other] {
+        eventually("no lag is reported", async || metric(projector, "usher_projection_lag").await == Some(0))
+            .await;
+    }
+
+    roles.projector.kill();
+    joins_are_projected(&openings).await;
+    other.stop().await;
+}
+
+#[tokio::test]
+async fn a_spare_projector_is_ready_and_one_with_other_stores_shares_nothing() {
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
+    place.tell(&[("USHER_LOG__PARTITIONS", "1".to_owned())]);
+    let roles = Roles::start(&place, 1).await;
+    let mut rebuild = place.clone();
+    rebuild.tell(&[("USHER_REDIS__PREFIX", format!("{}-new", place.told("USHER_REDIS__PREFIX")))]);
+    let start = |place: &Deployment| Process::start(&["projector"], &place.environment);
+    let (spare, rebuilding) = (start(&place), [start(&rebuild), start(&rebuild)]);
+    divided(&[&roles.projector, &spare, &rebuilding[0], &rebuilding[1]], &[0, 0, 1, 1]).await;
+    for pair in [[&roles.projector, &spare], rebuilding.each_ref()] {
+        divided(&pair, &[0, 1]).await;
+        tokio::join!(pair[0].ready(), pair[1].ready());
+    }
+}
+
+#[tokio::test]
+async fn a_projector_that_cannot_write_to_its_store_gives_up_its_partitions() {
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
+    let way = place.detour("USHER_POSTGRES__URL");
+    let roles = Roles::start(&place, 1).await;
+    let url = format!("{}?application_name=unlucky", place.told("USHER_POSTGRES__URL"));
+    place.tell(&[("USHER_POSTGRES__URL", url)]);
+    way.silent_at(Some("unlucky"));
+    let cut_off = Process::start(&["projector"], &place.environment);
+    eventually("it leaves the group", async || cut_off.log().contains("a projection is stalled")).await;
+    joins_are_projected(&openings(&roles).await).await;
+
+    way.silent_at(None);
+    way.end_the_silent();
+    divided(&[&roles.projector, &cut_off], &[2, 2]).await;
+}
+
+/// The inodes of the process's sockets to `broker`.
+fn connections(process: &Process, broker: &str) -> BTreeSet<String> {
+    let port = format!(":{:04X}", broker.rsplit(':').next().unwrap().parse::<u16>().unwrap());
+    let files = std::fs::read_dir(format!("/proc/{}/fd", process.id())).unwrap();
+    let open: BTreeSet<_> =
+        files.filter_map(|file| Some(file.ok()?.path().read_link().ok()?.display().to_string())).collect();
+    let table = std::fs::read_to_string("/proc/net/tcp").unwrap();
+    let rows = table.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
+    let to_broker = rows.filter(|row| row[2].ends_with(&port)).map(|row| format!("socket:[{}]", row[9]));
+    to_broker.filter(|socket| open.contains(socket)).collect()
+}
+
+#[tokio::test]
+async fn a_projector_needs_under_fifty_threads_and_ten_connections() {
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
+    // The runtime has a worker per core, however large the machine.
+    place.tell(&[("USHER_LOG__PARTITIONS", "16".to_owned()), ("TOKIO_WORKER_THREADS", "4".to_owned())]);
+    let roles = Roles::start(&place, 1).await;
+    joins_are_projected(&openings(&roles).await).await;
+    eventually("it is within its budget", async || {
+        let threads = std::fs::read_dir(format!("/proc/{}/task", roles.projector.id())).unwrap().count();
+        threads < 50 && (1..10).contains(&connections(&roles.projector, &place.brokers).len())
+    })
+    .await;
+}

@@ -1,0 +1,116 @@
+//! A rolling restart: all processes are replaced, one after the other, behind a
+//! load balancer that looks at their readiness, while people buy.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use futures::future::join_all;
+
+use crate::support::crowd::{Doors, Load, Visitor};
+use crate::support::machine;
+use crate::support::process::Process;
+use crate::support::proxy::Proxy;
+use crate::support::roles::Roles;
+use crate::support::servers::Deployment;
+
+/// Within this something is acknowledged again and again.
+const GOES_ON_WITHIN: Duration = Duration::from_secs(60);
+
+/// `GET` to the second ones, everything else to the first.
+fn caddyfile(commands: &[&Process], queries: &[&Process]) -> String {
+    let to = |processes: &[&Process]| {
+        let addresses: Vec<String> = processes.iter().map(|process| process.url()).collect();
+        // A delay of three seconds is time for five looks. Never `round_robin`: its requests
+        // count with one counter, so that some of them find only whoever is away.
+        format!(
+            "{} {{\n\t\thealth_uri /health/ready\n\t\thealth_interval 500ms\n\t\thealth_timeout 2s\n\t\tlb_policy least_conn\n\t}}",
+            addresses.join(" ")
+        )
+    };
+    format!(
+        "{{\n\tadmin off\n\tauto_https off\n}}\n\n:8080 {{\n\t@commands not method GET HEAD\n\treverse_proxy @commands {}\n\treverse_proxy {}\n}}\n",
+        to(commands),
+        to(queries)
+    )
+}
+
+/// How many requests of the interface a process has answered.
+async fn answered(process: &Process) -> u64 {
+    let metrics = reqwest::get(format!("{}/metrics", process.url())).await.unwrap().text().await.unwrap();
+    let counts = metrics.lines().filter(|line| {
+        line.starts_with("usher_http_request_seconds_count{") && line.contains("route=\"/v1/")
+    });
+    counts.map(|line| line.rsplit(' ').next().unwrap().parse::<u64>().unwrap()).sum()
+}
+
+/// Replaces a process, and waits until the load balancer sends somebody there.
+async fn replace(process: &mut Process, is_asked: bool) {
+    process.stop_and_restart().await;
+    process.ready().await;
+    while is_asked && answered(process).await == 0 {
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// Somebody who waits, and asks for their place again and again.
+async fn look_on(doors: Doors, stop: Arc<AtomicBool>) {
+    let visitor = Visitor::new();
+    let joined = visitor.join(&doors).await;
+    let path = format!("/tickets/{}", visitor.ticket);
+    while doors.query(&format!("{path}?after={}", joined.as_of()), "").await.status == 503 {}
+    while !stop.load(Ordering::Relaxed) {
+        let seen = doors.query(&path, "").await;
+        assert!(matches!(seen.status, 200 | 503), "the place is lost: {seen:?}");
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a trial: six restarts under load"]
+async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place() {
+    let _permit = machine::alone().await;
+    let mut place = Deployment::new().await;
+    place.environment.push(("USHER_HTTP__SHUTDOWN_DELAY_S".to_owned(), "3".to_owned()));
+    let mut roles = Roles::start(&place, 2).await;
+    let (mut projector, mut query) =
+        (Process::start(&["projector"], &place.environment), Process::start(&["query"], &place.environment));
+    projector.ready().await;
+    query.ready().await;
+    let commands: Vec<&Process> = roles.commands.iter().collect();
+    let proxy = Proxy::start(&caddyfile(&commands, &[&roles.query, &query])).await;
+    let doors = Doors::new(vec![proxy.url()], proxy.url(), "journey");
+    doors.schedule(3_000, 200).await;
+
+    let (load, stop) = (Load::start(&doors, 8, 3_000), Arc::new(AtomicBool::new(false)));
+    let on_lookers: Vec<_> =
+        (0..8).map(|_| tokio::spawn(look_on(doors.clone(), Arc::clone(&stop)))).collect();
+    load.go_on(100, GOES_ON_WITHIN).await;
+    for process in [&mut roles.projector, &mut projector] {
+        replace(process, false).await;
+        load.go_on(50, GOES_ON_WITHIN).await;
+    }
+    for process in roles.commands.iter_mut().chain([&mut roles.query, &mut query]) {
+        replace(process, true).await;
+        load.go_on(50, GOES_ON_WITHIN).await;
+    }
+    stop.store(true, Ordering::Relaxed);
+    for looked in join_all(on_lookers).await {
+        looked.unwrap();
+    }
+    let acknowledged = load.stop().await;
+    let seen = doors.seen();
+    roles.check(&doors, &acknowledged).await;
+    let failed: Vec<_> = seen.answers.keys().filter(|status| **status >= 500 && **status != 503).collect();
+    assert!(failed.is_empty() && seen.unanswered == 0, "{seen:?}");
+    // Not even the load balancer found nobody to ask.
+    assert!(seen.later.keys().all(|problem| problem.starts_with("urn:usher:problem:")), "{seen:?}");
+    println!(
+        "6 processes were replaced: {} requests, {:?} told to come again, the longest took {:.1?}; {} acknowledged, \
+         none lost",
+        seen.answers.values().sum::<u64>(),
+        seen.later,
+        seen.longest,
+        acknowledged.len()
+    );
+}

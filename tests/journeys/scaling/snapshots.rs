@@ -1,0 +1,117 @@
+//! A `command` instance with an empty disk starts from the snapshots in Postgres, or without them if it must.
+
+use reqwest::Method;
+use serde_json::json;
+use tempfile::TempDir;
+
+use crate::scaling::projectors::eventually;
+use crate::support::crowd::{Doors, LONG_LOBBY_S, Visitor};
+use crate::support::machine;
+use crate::support::process::Process;
+use crate::support::roles::PARTITIONS;
+use crate::support::servers::Deployment;
+
+/// What an instance logs when it reads the first record of a partition: see [`start`].
+const REPLAYED: &str = "skipped a record listed in `writer.pass_over`";
+
+/// Runs a subcommand on an empty disk. Skipping the first takeovers changes nothing, but shows who reads them.
+fn start(deployment: &Deployment, subcommand: &str) -> (Process, TempDir) {
+    let (mut deployment, disk) = (deployment.clone(), TempDir::new().unwrap());
+    let first: Vec<String> = (0..PARTITIONS).map(|partition| format!("{partition}@0")).collect();
+    deployment.tell(&[
+        ("USHER_DATA__DIR", disk.path().display().to_string()),
+        ("USHER_WRITER__PASS_OVER", json!(first).to_string()),
+    ]);
+    (Process::start(&[subcommand], &deployment.environment), disk)
+}
+
+async fn succeeds(deployment: &Deployment, subcommand: &str) -> String {
+    let (mut process, _disk) = start(deployment, subcommand);
+    assert_eq!(process.ended().await, Some(0), "{}", process.log());
+    process.log()
+}
+
+fn client(command: &Process) -> Doors {
+    Doors::new(vec![command.url()], String::new(), "journey")
+}
+
+/// Runs a sale with one visitor before its snapshots are built, and one after.
+async fn sale_with_snapshots(deployment: &Deployment) -> [Visitor; 2] {
+    succeeds(deployment, "migrate").await;
+    let (mut command, _disk) = start(deployment, "command");
+    command.ready().await;
+    let (client, visitors) = (client(&command), [Visitor::new(), Visitor::new()]);
+    client.schedule_in(LONG_LOBBY_S, 40, 10).await;
+    assert_eq!(visitors[0].join(&client).await.status, 201);
+    assert!(succeeds(deployment, "snapshot").await.contains("uploaded a snapshot"));
+    assert_eq!(visitors[1].join(&client).await.status, 201);
+    command.stop().await;
+    visitors
+}
+
+async fn assert_knows(command: &Process, visitors: &[Visitor]) {
+    command.ready().await;
+    for visitor in visitors {
+        assert_eq!(visitor.join(&client(command)).await.status, 200);
+    }
+    assert_eq!(Visitor::new().join(&client(command)).await.status, 201);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_instance_with_an_empty_disk_reads_only_the_records_after_the_shared_snapshots() {
+    let _permit = machine::beside_others().await;
+    let deployment = Deployment::new().await;
+    let visitors = sale_with_snapshots(&deployment).await;
+    assert!(!succeeds(&deployment, "snapshot").await.contains("replaying the log"));
+
+    let (command, _disk) = start(&deployment, "command");
+    assert_knows(&command, &visitors).await;
+    assert_eq!(command.log().matches("downloaded a snapshot").count(), PARTITIONS as usize);
+    assert!(!command.log().contains(REPLAYED));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_log() {
+    let _permit = machine::beside_others().await;
+    let mut deployment = Deployment::new().await;
+    let visitors = sale_with_snapshots(&deployment).await;
+    let postgres = deployment.detour("USHER_POSTGRES__URL");
+    postgres.silent_at(Some("usher_snapshots.chunks"));
+
+    let [(mut stopped, _disk), (command, _other_disk)] = ["command"; 2].map(|role| start(&deployment, role));
+    let is_downloading = async || {
+        stopped
+            .readiness()
+            .await
+            .is_some_and(|readiness| readiness.to_string().contains("downloading snapshots"))
+    };
+    eventually("it downloads", is_downloading).await;
+    assert!(reqwest::get(format!("{}/health/live", stopped.url())).await.unwrap().status().is_success());
+    let path = format!("/tickets/{}", visitors[0].ticket);
+    let refused =
+        client(&stopped).once(&stopped.url(), Method::PUT, &path, "", Some(json!({}))).await.unwrap();
+    assert_eq!(refused.body["type"], "urn:usher:problem:starting");
+    stopped.stop().await;
+    assert!(!stopped.log().contains("timed out"), "it did not wait for the download");
+
+    assert_knows(&command, &visitors).await;
+    for expected in ["ignoring a shared snapshot", "Postgres timed out", REPLAYED] {
+        assert!(command.log().contains(expected), "{expected}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn without_postgres_an_instance_replays_the_log_and_building_snapshots_fails() {
+    let _permit = machine::beside_others().await;
+    let mut deployment = Deployment::new().await;
+    let visitors = sale_with_snapshots(&deployment).await;
+    let postgres = deployment.detour("USHER_POSTGRES__URL");
+    postgres.silent_at(Some("user"));
+
+    let [(mut builder, _disk), (command, _other_disk)] =
+        ["snapshot", "command"].map(|it| start(&deployment, it));
+    assert_knows(&command, &visitors).await;
+    assert!(command.log().contains("ignoring the shared snapshots"));
+    assert_eq!(builder.ended().await, Some(1));
+    assert!(builder.log().contains("check `postgres.url`"));
+}

@@ -1,0 +1,78 @@
+//! A process that is told to end, behind a load balancer that does not know yet.
+
+use std::time::Duration;
+
+use reqwest::StatusCode;
+
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::{OPERATOR_KEY, Process};
+
+/// Two of these within it are one.
+const ONE_REQUEST: Duration = Duration::from_secs(1);
+
+/// A `serve` that load balancers have so many seconds to notice the end of.
+async fn served_on(dir: &tempfile::TempDir, delay_s: &str) -> Process {
+    let settings = [
+        ("USHER_DATA__DIR", dir.path().display().to_string()),
+        ("USHER_LOG__PARTITIONS", "1".to_owned()),
+        ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
+        ("USHER_HTTP__SHUTDOWN_DELAY_S", delay_s.to_owned()),
+    ];
+    let usher = Process::start(&["serve"], &settings.map(|(name, value)| (name.to_owned(), value)));
+    usher.ready().await;
+    usher
+}
+
+/// Waits until it says that it stops.
+async fn is_leaving(usher: &Process) {
+    while usher.readiness().await.expect("it still answers")["parts"]["serving"] != "stopping" {
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = served_on(&dir, "600").await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "late");
+    doors.schedule(40, 10).await;
+    // As `timeout` and whoever signals a process group do.
+    usher.signal("TERM");
+    usher.signal("TERM");
+    is_leaving(&usher).await;
+    let answer = reqwest::get(format!("{}/v1/openings/late", usher.url())).await.unwrap();
+    assert_eq!(answer.status(), StatusCode::OK);
+    assert_eq!(answer.headers()["connection"], "close", "the next request goes elsewhere");
+    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    tokio::time::sleep(ONE_REQUEST).await;
+    assert!(usher.runs(), "{}", usher.log());
+    // Somebody is impatient.
+    usher.signal("TERM");
+    assert_eq!(usher.ended().await, Some(143), "{}", usher.log());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_end_comes_by_itself_and_at_once_after_ctrl_c() {
+    let _permit = machine::beside_others().await;
+    for (signal, delay_s) in [("TERM", "1"), ("INT", "600")] {
+        let dir = tempfile::tempdir().unwrap();
+        let mut usher = served_on(&dir, delay_s).await;
+        usher.signal(signal);
+        assert_eq!(usher.ended().await, Some(0), "{}", usher.log());
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_process_whose_log_lines_go_nowhere_serves_and_ends_all_the_same() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let settings =
+        [("USHER_DATA__DIR", dir.path().to_str().unwrap()), ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY)];
+    let settings = settings.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let mut usher = Process::start_by(&["sh", "-c", r#"exec "$@" 2>/dev/full"#, "sh"], &["serve"], &settings);
+    usher.ready().await;
+    usher.signal("TERM");
+    assert_eq!(usher.ended().await, Some(0));
+}

@@ -1,0 +1,6 @@
+//! TLS, authentication, ACLs and secret rotation.
+
+pub(crate) mod key_rings;
+pub(crate) mod managed_kafka;
+pub(crate) mod secrets;
+pub(crate) mod tls;

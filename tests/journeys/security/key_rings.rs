@@ -1,0 +1,87 @@
+//! Keys that are replaced while usher runs, by the files that the settings name.
+
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use reqwest::Method;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::support::crowd::{Answer, Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::{OPERATOR_KEY, Process};
+
+/// How long a new key may take to be taken.
+const WITHIN: Duration = Duration::from_secs(120);
+const NEW_OPERATOR_KEY: &str = "a-new-key-a-new-key-a-new-key-a-new-key";
+
+/// Puts it there as a whole, as those do who renew secrets.
+fn put(directory: &Path, name: &str, content: &str) {
+    let new = directory.join("new");
+    std::fs::write(&new, content).unwrap();
+    std::fs::rename(new, directory.join(name)).unwrap();
+}
+
+/// A ring of passes' keys with these ids.
+fn ring(ids: &[&str]) -> String {
+    let secret = |id: &str| BASE64_URL_SAFE_NO_PAD.encode(id.repeat(32));
+    json!(ids.iter().map(|id| json!({"id": id, "secret": secret(id)})).collect::<Vec<_>>()).to_string()
+}
+
+/// Asks until the status is `wanted`.
+async fn until(wanted: u16, ask: impl AsyncFn() -> Answer) -> Answer {
+    let begun = Instant::now();
+    loop {
+        let answer = ask().await;
+        if answer.status == wanted {
+            return answer;
+        }
+        assert!(begun.elapsed() < WITHIN, "not {wanted}: {answer:?}");
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// Whose key signed a pass.
+fn signer(pass: &str) -> Value {
+    let header = BASE64_URL_SAFE_NO_PAD.decode(pass.split('.').next().unwrap()).unwrap();
+    serde_json::from_slice::<Value>(&header).unwrap()["kid"].clone()
+}
+
+#[tokio::test]
+async fn a_key_is_replaced_while_usher_runs_and_the_old_one_is_good_as_long_as_it_is_in_the_ring() {
+    let _permit = machine::beside_others().await;
+    let secrets = tempfile::tempdir().unwrap();
+    put(secrets.path(), "operator", OPERATOR_KEY);
+    put(secrets.path(), "passes", &ring(&["a"]));
+    let file = |name: &str| format!("{{file = \"{}\"}}", secrets.path().join(name).display());
+    let settings = [
+        ("USHER_DATA__DIR", secrets.path().join("data").display().to_string()),
+        ("USHER_AUTH__OPERATOR_KEY", file("operator")),
+        ("USHER_PASS__KEYS", file("passes")),
+        ("USHER_SECRETS__RENEW_EVERY_S", "1".to_owned()),
+    ];
+    let usher = Process::start(&["serve"], &settings.map(|(name, value)| (name.to_owned(), value)));
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    doors.schedule(10, 10).await;
+    let visitor = Visitor::new();
+    visitor.join(&doors).await;
+    let early = visitor.enter(&doors).await.body["pass"].as_str().unwrap().to_owned();
+    assert_eq!(signer(&early), "a");
+
+    put(secrets.path(), "passes", &ring(&["b", "a"]));
+    let begun = Instant::now();
+    while signer(visitor.enter(&doors).await.body["pass"].as_str().unwrap()) != "b" {
+        assert!(begun.elapsed() < WITHIN, "{}", usher.log());
+    }
+    let seat = json!({"showing": "evening", "seats": ["S1"]});
+    let held = doors.command(Method::PUT, &format!("/holds/{}", Uuid::new_v4()), &early, Some(seat)).await;
+    assert_eq!(held.status, 201, "{held:?}");
+
+    put(secrets.path(), "operator", NEW_OPERATOR_KEY);
+    let policy = json!({"max_seats": 3});
+    until(200, async || doors.patch("/policy", NEW_OPERATOR_KEY, policy.clone()).await).await;
+    assert_eq!(doors.patch("/policy", OPERATOR_KEY, policy.clone()).await.status, 401);
+}

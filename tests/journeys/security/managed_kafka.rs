@@ -1,0 +1,199 @@
+//! Brokers that somebody else administers: ACLs, and a limit on message size.
+
+use std::path::Path;
+use std::process::Command;
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use usher_events::event::{Event, SeatsUnblocked};
+use usher_events::ids::{SeatId, ShowingId};
+use usher_events::time::Timestamp;
+use usher_log::kafka::MIN_MESSAGE_BYTES;
+use usher_opening::MAX_MEMBERS;
+
+use crate::failures::outages::{complains, says};
+use crate::scaling::projectors::{divided, eventually};
+use crate::support::crowd::{Answer, Doors, Visitor};
+use crate::support::own_redis::free_port;
+use crate::support::process::{OPERATOR_KEY, Process};
+use crate::support::roles::{PARTITIONS, Roles};
+use crate::support::servers::{Deployment, Stack};
+use crate::support::{log, machine};
+
+/// One row of the table in docs/servers.md.
+struct Acl {
+    resource: &'static str,
+    name: &'static str,
+    pattern: &'static str,
+    operations: &'static str,
+}
+
+impl Acl {
+    fn documented() -> Vec<Self> {
+        let (_, section) = include_str!("../../../docs/servers.md").split_once("### ACLs").unwrap();
+        let table = section.lines().skip_while(|line| !line.starts_with('|'));
+        let parse = |row: &'static str| {
+            let cells: Vec<_> = row.split('|').map(|cell| cell.trim_matches([' ', '`'])).collect();
+            Self { resource: cells[1], name: cells[2], pattern: cells[3], operations: cells[4] }
+        };
+        table.take_while(|line| line.starts_with('|')).skip(2).map(parse).collect()
+    }
+
+    fn grant(&self, stack: &Stack) {
+        let resource = format!("--{}", self.resource);
+        let mut words = vec!["kafka", "AclCommand", "--add", "--allow-principal", "User:usher"];
+        words.extend([&resource, self.name, "--resource-pattern-type", self.pattern]);
+        words.extend(self.operations.split(", ").flat_map(|operation| ["--operation", operation]));
+        stack.call(&words);
+    }
+}
+
+/// A broker that denies everything by default, and a login with default names.
+async fn deny_by_default() -> (Stack, Deployment) {
+    let port = free_port();
+    // The broker itself and Kafka's tools use the listener without a login.
+    let settings = format!(
+        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\n\
+         super.users=User:ANONYMOUS\n\
+         listeners=LOGIN://127.0.0.1:{port}\n\
+         listener.security.protocol.map=LOGIN:SASL_PLAINTEXT\n\
+         listener.name.login.sasl.enabled.mechanisms=PLAIN\n\
+         listener.name.login.plain.sasl.jaas.config=\
+         org.apache.kafka.common.security.plain.PlainLoginModule required user_usher=\"a-password\";\n"
+    );
+    let stack = Stack::with_kafka(&settings, "");
+    let mut place = Deployment::on(&stack.addresses).await;
+    place.environment.retain(|(name, _)| !name.starts_with("USHER_KAFKA__"));
+    place.tell(&[
+        ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{port}")),
+        ("USHER_KAFKA__MECHANISM", "PLAIN".to_owned()),
+        ("USHER_KAFKA__USERNAME", "usher".to_owned()),
+        ("USHER_KAFKA__PASSWORD", "a-password".to_owned()),
+    ]);
+    (stack, place)
+}
+
+/// Runs a subcommand to its end; returns its output.
+async fn run(place: &Deployment, words: &[&str], code: i32) -> String {
+    let mut process = Process::start(words, &place.environment);
+    assert_eq!(process.ended().await, Some(code), "{}", process.log());
+    process.log()
+}
+
+fn assert_nothing_denied(output: &str) {
+    assert!(!output.to_lowercase().contains("authori"), "{output}");
+}
+
+async fn a_join_is_projected(doors: &Doors) {
+    doors.caught_up(&Visitor::new().join(doors).await.as_of()).await;
+}
+
+fn configure_topic(stack: &Stack, topic: &str, setting: &str) {
+    stack.call(&["kafka", "kafka.admin.ConfigCommand", "--alter", "--topic", topic, "--add-config", setting]);
+}
+
+#[tokio::test]
+async fn the_documented_acls_suffice_and_older_ones_keep_working() {
+    let _permit = machine::beside_others().await;
+    let (stack, place) = deny_by_default().await;
+    let refused = run(&place, &["migrate"], 1).await;
+    assert!(refused.contains("not authorised for the topic `usher-log`"), "{refused}");
+
+    let is_old = |acl: &Acl| acl.resource == "topic" || acl.name == "usher-owners";
+    let (old, new): (Vec<_>, Vec<_>) = Acl::documented().into_iter().partition(is_old);
+    old.iter().for_each(|acl| acl.grant(&stack));
+    let mut roles = Roles::start(&place, 1).await;
+    roles.doors("gala").schedule_in(1_000, 4, 1).await;
+    a_join_is_projected(&roles.doors("gala")).await;
+    let remedy = "allow Read on groups with the prefix `usher-owners-projectors-`";
+    eventually("the remedy is logged", async || roles.projector.log().contains(remedy)).await;
+    roles.commands[0].stop().await;
+
+    new.iter().for_each(|acl| acl.grant(&stack));
+    let fresh = Roles::start(&place, 1).await;
+    divided(&[&roles.projector, &fresh.projector], &[2, 2]).await;
+    a_join_is_projected(&fresh.doors("gala")).await;
+    assert_nothing_denied(&(fresh.commands[0].log() + &fresh.projector.log()));
+    drop((roles, fresh));
+
+    let dir = tempfile::tempdir().unwrap();
+    let backup = dir.path().join("backup").display().to_string();
+    assert_nothing_denied(&run(&place, &["log", "copy", "--from", "kafka", "--to", &backup], 0).await);
+    stack.call(&["kafka", "TopicCommand", "--delete", "--topic", "usher-log"]);
+    assert_nothing_denied(&run(&place, &["log", "copy", "--from", &backup, "--to", "kafka"], 0).await);
+    assert_nothing_denied(&run(&place, &["audit", "check"], 0).await);
+    configure_topic(&stack, "usher-log", "retention.ms=604800000");
+    assert_nothing_denied(&run(&place, &["migrate", "--repair"], 0).await);
+}
+
+/// A broker that refuses a `max.message.bytes` above 8 MiB. Builds its policy in `dir`.
+fn limited_to_8_mib(dir: &Path) -> Stack {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let installed = std::fs::read_dir(root.join("compose/.stack")).unwrap();
+    let folders = installed.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir());
+    let libraries = folders.filter(|path| path.to_str().unwrap().contains("kafka-libs-")).max().unwrap();
+    let class_path = format!("{}/*", libraries.display());
+    let source = root.join("tests/journeys/security/MessageLimitPolicy.java");
+    std::fs::write(dir.join("manifest"), "Premain-Class: MessageLimitPolicy\n").unwrap();
+    // Debian's Java runtime has both tools, but not their launchers.
+    let compile =
+        ["-cp", &class_path, "com.sun.tools.javac.Main", "-proc:none", "-d", ".", source.to_str().unwrap()];
+    let pack = ["sun.tools.jar.Main", "cfm", "policy.jar", "manifest", "MessageLimitPolicy.class"];
+    for words in [&compile[..], &pack] {
+        assert!(Command::new("java").args(words).current_dir(dir).status().unwrap().success(), "{words:?}");
+    }
+    let settings = "create.topic.policy.class.name=MessageLimitPolicy\nalter.config.policy.class.name=MessageLimitPolicy\n";
+    Stack::with_java_options(settings, &format!("-javaagent:{}/policy.jar", dir.display()))
+}
+
+/// Adds a plan of a little over 16 KB a row.
+async fn add_plan(doors: &Doors, name: &str, rows: usize) -> Answer {
+    let seat = |n: usize| json!({"seat_guid": format!("{n:05}{}", "🎫".repeat(185)), "category": "All"});
+    let row = |row: usize| json!({"seats": (row * 21..(row + 1) * 21).map(seat).collect::<Vec<_>>()});
+    let rows: Vec<Value> = (0..rows).map(row).collect();
+    let plan = json!({"name": "Arena", "categories": [{"name": "All"}], "zones": [{"rows": rows}]});
+    doors.command(Method::PUT, &format!("/plans/{name}"), OPERATOR_KEY, Some(json!({"seating": plan}))).await
+}
+
+#[tokio::test]
+async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let stack = limited_to_8_mib(dir.path());
+    let place = Deployment::on(&stack.addresses).await;
+    let roles = Roles::start(&place, 1).await;
+    let doors = roles.doors("gala");
+    doors.schedule_in(1_000, 4, 1).await;
+    let takeovers = async || {
+        let events = log::valid_events(&log::read_all(&roles.log, PARTITIONS).await);
+        events.iter().filter(|event| matches!(event, Event::WriterClaimed(_))).count()
+    };
+    let before = takeovers().await;
+    assert!(before > 0);
+
+    let refused = add_plan(&doors, "arena", 550).await;
+    assert_eq!((refused.status, &refused.body["max_bytes"]), (413, &json!(8_372_224)), "{refused:?}");
+    assert!(refused.body["detail"].as_str().unwrap().contains("max.message.bytes"), "{refused:?}");
+    assert_eq!(add_plan(&doors, "arena", 1).await.status, 201, "the name is still free");
+
+    // The limit is followed while the roles run, down and up again.
+    configure_topic(&stack, &place.topic, "max.message.bytes=1000000");
+    assert!(complains(&roles.commands[0], "topic").await.contains("expected at least 4194304"));
+    assert_eq!(add_plan(&doors, "stadium", 70).await.status, 413);
+    run(&place, &["migrate", "--repair"], 0).await;
+    says(&roles.commands[0], "topic", true).await;
+    assert_eq!(add_plan(&doors, "stadium", 70).await.status, 201);
+    a_join_is_projected(&doors).await;
+    assert_eq!(takeovers().await, before, "no tenure has ended");
+}
+
+/// A timer's event has a bounded number of members, and none is larger than a seat id.
+#[test]
+fn the_largest_timer_event_fits_the_smallest_topic() {
+    let longest = (1..10_000).map_while(|length| SeatId::new(&"🎫".repeat(length)).ok()).last().unwrap();
+    let showing = ShowingId::new(&"s".repeat(64)).unwrap();
+    let event =
+        SeatsUnblocked { at: Timestamp::now(), showing, seats: vec![longest; MAX_MEMBERS], by_hand: false };
+    let bytes = serde_json::to_vec(&Event::from(event)).unwrap().len();
+    assert!(bytes < MIN_MESSAGE_BYTES * 9 / 10, "{bytes}");
+}

@@ -1,0 +1,292 @@
+//! Servers that speak TLS and want to know who calls, each by every way that it
+//! has.
+
+use std::fs;
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
+
+use sha2::{Digest, Sha256};
+use sqlx::{AssertSqlSafe, Executor, Row};
+
+use crate::support::authority::{Authority, CLIENT, Provider, give};
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::own_redis::free_port;
+use crate::support::process::Process;
+use crate::support::roles::{Roles, whole_journey};
+use crate::support::servers::{Deployment, Shared, Stack};
+
+/// How long a fault may take to be told.
+const TOLD_WITHIN: Duration = Duration::from_secs(120);
+/// Signs that addresses, shells and SQL read otherwise.
+const PASSWORD: &str = r#"p@ss:/?#[ ]%25&='"\é"#;
+
+/// One broker for all tests that log in.
+pub(crate) static BROKERS: Shared<Brokers> = Shared::new();
+
+/// The listeners of one broker.
+pub(crate) struct Brokers {
+    pub(crate) stack: Stack,
+    authority: Authority,
+    provider: Provider,
+    ports: [u16; 5],
+    /// A SCRAM listener without TLS, whose clients must log in again every three seconds.
+    pub(crate) rotation_port: u16,
+}
+
+type Settings = Vec<(&'static str, String)>;
+
+impl Brokers {
+    pub(crate) fn up() -> Self {
+        let (authority, provider) = (Authority::new(), Provider::open());
+        authority.sign("broker", &["127.0.0.1"]);
+        authority.sign("usher", &[]);
+        let ports = [(); 5].map(|()| free_port());
+        let [tls, mutual, password, scram, token] = ports;
+        let rotation_port = free_port();
+        let (keys, trusted) = (authority.file("broker.both.pem"), authority.file("authority.pem"));
+        let module = "org.apache.kafka.common.security";
+        let escaped = PASSWORD.replace('\\', r"\\").replace('"', "\\\"").replace('\\', r"\\");
+        let escaped = escaped.replace('é', r"\u00e9");
+        let provided = &provider.address;
+        let settings = format!(
+            "listeners=TLS://127.0.0.1:{tls},MUTUAL://127.0.0.1:{mutual},PASSWORD://127.0.0.1:{password},\
+             SCRAM://127.0.0.1:{scram},TOKEN://127.0.0.1:{token},ROTATION://127.0.0.1:{rotation_port}\n\
+             listener.security.protocol.map=TLS:SSL,MUTUAL:SSL,PASSWORD:SASL_SSL,SCRAM:SASL_SSL,TOKEN:SASL_SSL,\
+             ROTATION:SASL_PLAINTEXT\n\
+             ssl.keystore.type=PEM\nssl.keystore.location={keys}\n\
+             ssl.truststore.type=PEM\nssl.truststore.location={trusted}\n\
+             listener.name.mutual.ssl.client.auth=required\n\
+             listener.name.password.sasl.enabled.mechanisms=PLAIN\n\
+             listener.name.password.plain.sasl.jaas.config={module}.plain.PlainLoginModule required user_usher=\"{escaped}\";\n\
+             listener.name.scram.sasl.enabled.mechanisms=SCRAM-SHA-256,SCRAM-SHA-512\n\
+             listener.name.scram.scram-sha-256.sasl.jaas.config={module}.scram.ScramLoginModule required;\n\
+             listener.name.scram.scram-sha-512.sasl.jaas.config={module}.scram.ScramLoginModule required;\n\
+             listener.name.token.sasl.enabled.mechanisms=OAUTHBEARER\n\
+             listener.name.token.oauthbearer.sasl.jaas.config={module}.oauthbearer.OAuthBearerLoginModule required;\n\
+             listener.name.token.oauthbearer.sasl.server.callback.handler.class={module}.oauthbearer.OAuthBearerValidatorCallbackHandler\n\
+             listener.name.token.sasl.oauthbearer.jwks.endpoint.url={provided}/keys\n\
+             listener.name.token.sasl.oauthbearer.expected.audience=kafka\n\
+             listener.name.token.connections.max.reauth.ms=5000\n\
+             listener.name.rotation.sasl.enabled.mechanisms=SCRAM-SHA-256\n\
+             listener.name.rotation.scram-sha-256.sasl.jaas.config={module}.scram.ScramLoginModule required;\n\
+             listener.name.rotation.connections.max.reauth.ms=3000\n"
+        );
+        let stack = Stack::with_kafka(&settings, &format!("{provided}/keys"));
+        let tool = ["kafka", "kafka.admin.ConfigCommand", "--alter", "--entity-type", "users"];
+        for mechanism in ["SCRAM-SHA-256", "SCRAM-SHA-512"] {
+            let user = format!("{mechanism}=[password=a-password]");
+            stack.call(&[&tool[..], &["--entity-name", "usher", "--add-config", &user]].concat());
+        }
+        Self { stack, authority, provider, ports, rotation_port }
+    }
+
+    /// What usher is told to come by each way.
+    fn ways(&self) -> Vec<Settings> {
+        let [tls, mutual, password, scram, token] = self.ports.map(|port| {
+            vec![
+                ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{port}")),
+                ("USHER_KAFKA__SECURITY", "tls".to_owned()),
+                ("USHER_KAFKA__CA_FILE", self.authority.file("authority.pem")),
+            ]
+        });
+        let login = |mechanism: &str, password: &str| {
+            vec![
+                ("USHER_KAFKA__MECHANISM", mechanism.to_owned()),
+                ("USHER_KAFKA__USERNAME", "usher".to_owned()),
+                ("USHER_KAFKA__PASSWORD", password.to_owned()),
+            ]
+        };
+        let certificate = vec![
+            ("USHER_KAFKA__CERTIFICATE_FILE", self.authority.file("usher.pem")),
+            ("USHER_KAFKA__KEY_FILE", self.authority.file("usher.key")),
+        ];
+        let client = vec![
+            ("USHER_KAFKA__MECHANISM", "OAUTHBEARER".to_owned()),
+            ("USHER_KAFKA__TOKEN_ENDPOINT", format!("{}/token", self.provider.address)),
+            ("USHER_KAFKA__CLIENT_ID", CLIENT.0.to_owned()),
+            ("USHER_KAFKA__CLIENT_SECRET", CLIENT.1.to_owned()),
+        ];
+        vec![
+            tls,
+            [mutual, certificate].concat(),
+            [password, login("PLAIN", PASSWORD)].concat(),
+            [scram.clone(), login("SCRAM-SHA-256", "a-password")].concat(),
+            [scram, login("SCRAM-SHA-512", "a-password")].concat(),
+            [token, client].concat(),
+        ]
+    }
+}
+
+/// A place whose roles are told `settings` too.
+async fn told(stack: &Stack, settings: &Settings) -> Deployment {
+    let mut place = Deployment::on(&stack.addresses).await;
+    place.tell(settings);
+    place
+}
+
+/// Starts a command instance that logs in with `settings`, and has it acknowledge a join.
+async fn joined_by(brokers: &Brokers, settings: &Settings) -> (Process, Doors) {
+    let place = told(&brokers.stack, settings).await;
+    let mut migrate = Process::start(&["migrate"], &place.environment);
+    assert_eq!(migrate.ended().await, Some(0), "{settings:?}: {}", migrate.log());
+    let command = Process::start(&["command"], &place.environment);
+    command.ready().await;
+    let doors = Doors::new(vec![command.url()], command.url(), "journey");
+    doors.schedule(4, 4).await;
+    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    (command, doors)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_way_to_log_in_with_brokers_leads_to_an_acknowledged_join() {
+    let shared = BROKERS.handle();
+    let _permit = machine::beside_others().await;
+    let brokers = shared.get_or_init(Brokers::up);
+    let [others @ .., token]: [Settings; 6] = brokers.ways().try_into().unwrap();
+    let (mut by_token, doors) = joined_by(brokers, &token).await;
+    // The other logins are tested while the first token expires.
+    let expired = Instant::now() + Duration::from_secs(25);
+    for settings in &others {
+        joined_by(brokers, settings).await.0.stop().await;
+    }
+    tokio::time::sleep_until(expired.into()).await;
+    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    by_token.log().lines().filter(|line| line.contains("WARN")).for_each(|line| println!("{line}"));
+    by_token.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
+    let shared = BROKERS.handle();
+    let _permit = machine::beside_others().await;
+    let brokers = shared.get_or_init(Brokers::up);
+    let [tls, mutual, password, scram, _, token] = brokers.ways().try_into().unwrap();
+    let with = |settings: &Settings, changes: &[(&'static str, &str)]| {
+        let changes = changes.iter().map(|(name, value)| (*name, (*value).to_owned()));
+        settings.iter().cloned().chain(changes).collect::<Settings>()
+    };
+    let plain = brokers.stack.addresses[0].as_str();
+    let without_certificate = &[("USHER_KAFKA__CERTIFICATE_FILE", ""), ("USHER_KAFKA__KEY_FILE", "")];
+    for (settings, said) in [
+        (vec![tls[0].clone()], "set `kafka.security = \"tls\"`"),
+        (with(&tls, &[("USHER_KAFKA__BROKERS", plain)]), "does not use TLS on this port"),
+        (with(&tls, &[("USHER_KAFKA__CA_FILE", "")]), "signed by an untrusted CA"),
+        (
+            with(&tls, &[("USHER_KAFKA__BROKERS", &tls[0].1.replace("127.0.0.1", "localhost"))]),
+            "for another address",
+        ),
+        (with(&mutual, without_certificate), "requires a trusted client certificate"),
+        (with(&password, &[("USHER_KAFKA__PASSWORD", "wrong")]), "refuses the login"),
+        (with(&scram, &[("USHER_KAFKA__PASSWORD", "wrong")]), "refuses the login"),
+        (password[..3].to_vec(), "set `kafka.mechanism`"),
+        (with(&scram, &[("USHER_KAFKA__MECHANISM", "PLAIN")]), "(`kafka.mechanism`), only SCRAM-SHA-"),
+        (with(&token, &[("USHER_KAFKA__CLIENT_SECRET", "wrong")]), "invalid_client: no such client"),
+    ] {
+        let place = told(&brokers.stack, &settings).await;
+        let command = Process::start(&["command"], &place.environment);
+        let begun = Instant::now();
+        loop {
+            let why = command.readiness().await.map(|said| said["parts"]["kafka"].to_string());
+            if why.as_ref().is_some_and(|why| why.replace('\\', "").contains(said)) {
+                println!("{:.1?}: {}", begun.elapsed(), why.unwrap());
+                break;
+            }
+            assert!(begun.elapsed() < TOLD_WITHIN, "not {said:?}, but {why:?}: {}", command.log());
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+        assert!(!command.log().contains("wrong\""), "a password is never told: {}", command.log());
+    }
+}
+
+/// A Redis that speaks TLS with those who have a certificate and a password.
+struct SecuredRedis(Child);
+
+impl SecuredRedis {
+    fn start(authority: &Authority, port: u16) -> Self {
+        let password = Sha256::digest(PASSWORD).iter().map(|byte| format!("{byte:02x}")).collect::<String>();
+        let child = Command::new("redis-server")
+            .args(["--bind", "127.0.0.1", "--port", "0", "--save", "", "--tls-port", &port.to_string()])
+            .args(["--tls-cert-file", &authority.file("redis.pem"), "--tls-key-file"])
+            .args([&authority.file("redis.key"), "--tls-ca-cert-file", &authority.file("authority.pem")])
+            .args(["--tls-auth-clients", "yes", "--user", "default", "off"])
+            .args(["--user", "usher", "on", &format!("#{password}"), "~journey-*", "&journey-*", "+@all"])
+            .stdout(Stdio::null())
+            .spawn()
+            .expect("`compose/stack install` has installed Redis");
+        Self(child)
+    }
+}
+
+impl Drop for SecuredRedis {
+    fn drop(&mut self) {
+        drop(self.0.kill());
+        drop(self.0.wait());
+    }
+}
+
+/// Has Postgres speak TLS, and only so with the role `usher_secured`, who needs
+/// a certificate and a password.
+async fn secure_postgres(url: &str, authority: &Authority) {
+    let server = sqlx::PgPool::connect(url).await.unwrap();
+    let data: String = server.fetch_one("SHOW data_directory").await.unwrap().get(0);
+    let data = std::path::Path::new(&data);
+    for (from, to) in
+        [("postgres.pem", "server.crt"), ("postgres.key", "server.key"), ("authority.pem", "root.crt")]
+    {
+        let to = data.join(to);
+        fs::copy(authority.file(from), &to).unwrap();
+        fs::set_permissions(&to, std::os::unix::fs::PermissionsExt::from_mode(0o600)).unwrap();
+        give(&to, "postgres");
+    }
+    let rules = data.join("pg_hba.conf");
+    let others = fs::read_to_string(&rules).unwrap();
+    let ours = "hostssl all usher_secured all scram-sha-256 clientcert=verify-ca\nhost all usher_secured all reject\n";
+    fs::write(&rules, format!("{ours}{others}")).unwrap();
+    let password = PASSWORD.replace('\'', "''");
+    for statement in [
+        &*format!("CREATE ROLE usher_secured SUPERUSER LOGIN PASSWORD '{password}'"),
+        "ALTER SYSTEM SET ssl_ca_file = 'root.crt'",
+        "ALTER SYSTEM SET ssl = on",
+        "SELECT pg_reload_conf()",
+    ] {
+        server.execute(AssertSqlSafe(statement.to_owned())).await.unwrap();
+    }
+    server.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_tls() {
+    let shared = BROKERS.handle();
+    let _permit = machine::beside_others().await;
+    let brokers = shared.get_or_init(Brokers::up);
+    let authority = &brokers.authority;
+    for server in ["redis", "postgres"] {
+        authority.sign(server, &["localhost", "127.0.0.1"]);
+    }
+    let postgres = Stack::postgres();
+    secure_postgres(&postgres.addresses[2], authority).await;
+    let port = free_port();
+    let _redis = SecuredRedis::start(authority, port);
+    let mut place = told(&postgres, &brokers.ways()[4]).await;
+    let (_, database) = place.told("USHER_POSTGRES__URL").split_once('@').unwrap();
+    let (certificate, key) = (authority.file("usher.pem"), authority.file("usher.key"));
+    let url = format!("postgres://{database}?sslmode=verify-full&sslcert={certificate}&sslkey={key}");
+    place.tell(&[
+        // Whom Redis and Postgres are trusted by.
+        ("SSL_CERT_FILE", authority.file("authority.pem")),
+        ("USHER_POSTGRES__URL", url),
+        ("USHER_POSTGRES__USERNAME", "usher_secured".to_owned()),
+        ("USHER_POSTGRES__PASSWORD", PASSWORD.to_owned()),
+        ("USHER_REDIS__URL", format!("rediss://localhost:{port}/0")),
+        ("USHER_REDIS__USERNAME", "usher".to_owned()),
+        ("USHER_REDIS__PASSWORD", PASSWORD.to_owned()),
+        ("USHER_REDIS__CERTIFICATE_FILE", certificate),
+        ("USHER_REDIS__KEY_FILE", key),
+    ]);
+    let roles = Roles::start(&place, 1).await;
+    whole_journey(&roles.doors("journey")).await;
+    for process in [&roles.projector, &roles.query] {
+        assert!(!process.log().contains("ERROR"), "{}", process.log());
+    }
+}

@@ -1,0 +1,12 @@
+//! A sale from the draw to the audit, as visitors, staff and shops see it.
+
+pub(crate) mod audit;
+pub(crate) mod draw;
+pub(crate) mod embedded;
+pub(crate) mod ledger;
+pub(crate) mod rehearsal;
+pub(crate) mod roles;
+pub(crate) mod speed_up;
+pub(crate) mod staff;
+pub(crate) mod updates;
+pub(crate) mod webhooks;

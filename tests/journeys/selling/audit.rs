@@ -1,0 +1,227 @@
+//! What a log proves, while usher goes on and afterwards.
+
+use std::path::Path;
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use usher_log::embedded::{Appended, EmbeddedLog, Frames};
+use uuid::Uuid;
+
+use crate::selling::embedded::environment;
+use crate::support::crowd::{Doors, Visitor};
+use crate::support::machine;
+use crate::support::process::{Process, binary};
+use crate::support::roles::Roles;
+use crate::support::servers::Deployment;
+
+const PATIENCE: Duration = Duration::from_secs(120);
+
+/// `usher audit`, as anyone runs it: its exit code, and what it said.
+async fn audit(log: &Path, words: &str) -> (i32, String) {
+    let (log, words) = (log.to_owned(), words.to_owned());
+    let run = move || {
+        let mut command = Command::new(binary());
+        command.arg("audit").args(words.split_whitespace()).arg("--log").arg(log).output().unwrap()
+    };
+    let output = tokio::task::spawn_blocking(run).await.unwrap();
+    let said = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    (output.status.code().unwrap(), said)
+}
+
+/// Two buy a seat each, and a third one is let in and finds none.
+async fn evening(doors: &Doors) -> [Visitor; 3] {
+    doors.schedule(2, 10).await;
+    let visitors = [(); 3].map(|()| Visitor::new());
+    for visitor in &visitors {
+        assert_eq!(visitor.join(doors).await.status, 201);
+    }
+    for (visitor, seat) in visitors.iter().zip(["S0", "S1"]) {
+        let hold = Uuid::new_v4();
+        assert_eq!(visitor.enter(doors).await.status, 201);
+        assert_eq!(visitor.hold(doors, hold, &[seat]).await.status, 201);
+        assert_eq!(visitor.book(doors, Uuid::new_v4(), hold).await.status, 201);
+    }
+    assert_eq!(visitors[2].enter(doors).await.status, 201);
+    assert_eq!(visitors[2].hold(doors, Uuid::new_v4(), &["S1"]).await.status, 409);
+    visitors
+}
+
+#[tokio::test]
+async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve"], &environment(&dir));
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "audited");
+    let [_, second, third] = evening(&doors).await;
+
+    let (code, said) = audit(dir.path(), &format!("check --opening audited --views {}", usher.url())).await;
+    assert_eq!(code, 0, "{said}");
+    assert!(said.starts_with("Every rule held"), "{said}");
+    assert!(
+        said.contains("held    the screens show what the log says (2 seats, 3 tickets, and the queue)"),
+        "{said}"
+    );
+    let (code, said) = audit(dir.path(), &format!("why --opening audited --ticket {}", third.ticket)).await;
+    assert!(code == 0 && said.contains("Entered seat selection"), "{said}");
+    let (code, said) = audit(dir.path(), "why --opening audited --seat S1").await;
+    assert!(code == 0 && said.contains("had 1 holder"), "{said}");
+    let (code, said) = audit(dir.path(), "why --opening another --seat S1").await;
+    assert!(code == 2 && said.contains("has no records of opening `another`"), "{said}");
+
+    // More happens; up to the same position the page is the same.
+    let page = |name: &str| dir.path().join(name);
+    let report = |name| format!("report --opening audited --html {}", page(name).display());
+    let (code, said) = audit(dir.path(), &format!("{} --json -", report("first.html"))).await;
+    assert_eq!(code, 0, "{said}");
+    let figures: Value = serde_json::from_str(&said).unwrap();
+    assert_eq!((&figures["came"], &figures["buyers"], &figures["sold"]), (&json!(3), &json!(2), &json!(2)));
+    doors.command(Method::DELETE, &format!("/tickets/{}", third.ticket), &third.secret, None).await;
+    let as_of = figures["as_of"].as_str().unwrap();
+    let (code, said) = audit(dir.path(), &format!("{} --as-of {as_of}", report("again.html"))).await;
+    assert_eq!(code, 0, "{said}");
+    let read = |name| std::fs::read_to_string(page(name)).unwrap();
+    assert_eq!(read("first.html"), read("again.html"));
+    assert!(read("first.html").contains(&format!("--as-of {as_of} --lang en")));
+    usher.stop().await;
+    drop(second);
+}
+
+/// The receipt of a visitor's place, as their page keeps it.
+async fn receipt(doors: &Doors, visitor: &Visitor) -> String {
+    let path = format!("/tickets/{}/receipt", visitor.ticket);
+    let answer = doors.command(Method::POST, &path, &visitor.secret, Some(json!({}))).await;
+    assert_eq!(answer.status, 200, "{answer:?}");
+    answer.body["receipt"].as_str().unwrap().to_owned()
+}
+
+#[tokio::test]
+async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve"], &environment(&dir));
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "audited");
+    let [first, ..] = evening(&doors).await;
+    let published = dir.path().join("published");
+    let log = dir.path().display().to_string();
+    let folder = published.display().to_string();
+    let watch = ["audit", "watch", "--log", &log, "--publish", &folder, "--every", "1"];
+    let mut watching = Process::start(&watch, &environment(&dir));
+    let begun = Instant::now();
+    while !published.join("checkpoint").exists() {
+        assert!(begun.elapsed() < PATIENCE, "{}", watching.log());
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+    watching.signal("TERM");
+    assert_eq!(watching.ended().await, Some(0), "{}", watching.log());
+    let kept = dir.path().join("receipts.txt");
+    std::fs::write(&kept, format!("{}\n", receipt(&doors, &first).await)).unwrap();
+    usher.stop().await;
+
+    let (code, said) = audit(dir.path(), &format!("receipt {}", kept.display())).await;
+    assert!(code == 0 && said.starts_with("The log kept its promise"), "{said}");
+    let (code, said) = audit(dir.path(), &format!("check --published {folder}")).await;
+    assert!(code == 0 && said.contains("held    the published heads are signed"), "{said}");
+
+    let false_log = dir.path().join("false.usher");
+    rewritten(&dir.path().join("log.usher"), &false_log);
+    let keys = dir.path().join("keys.json");
+    std::fs::write(&keys, "{\"keys\": []}").unwrap();
+    let with_keys = format!("receipt {} --keys {}", kept.display(), keys.display());
+    let (code, said) = audit(&false_log, &with_keys).await;
+    assert!(code == 2 && said.contains("line 1: it was signed with the key"), "{said}");
+    std::fs::copy(dir.path().join("log.usher"), dir.path().join("honest.usher")).unwrap();
+    std::fs::copy(&false_log, dir.path().join("log.usher")).unwrap();
+    let (code, said) = audit(dir.path(), &format!("receipt {}", kept.display())).await;
+    assert!(code == 1 && said.starts_with("THE LOG WAS CHANGED"), "{said}");
+}
+
+#[tokio::test]
+async fn a_projector_leaves_tables_for_analysts_and_staff_and_visitors_read_what_happened() {
+    let _permit = machine::beside_others().await;
+    let mut place = Deployment::new().await;
+    let tables = tempfile::tempdir().unwrap();
+    let mut roles = Roles::start(&place, 1).await;
+    let doors = roles.doors("audited");
+    let [first, _, third] = evening(&doors).await;
+    let after =
+        doors.command(Method::DELETE, &format!("/tickets/{}", third.ticket), &third.secret, None).await;
+    let path = |visitor: &Visitor| format!("/tickets/{}/history?after={}", visitor.ticket, after.as_of());
+    let history = doors.query(&path(&first), &first.secret).await;
+    let events: Vec<&str> =
+        history.body["events"].as_array().unwrap().iter().map(|it| it["event"].as_str().unwrap()).collect();
+    assert!(events.ends_with(&["VisitorEntered", "SeatsHeld", "BookingConfirmed"]), "{events:?}");
+    assert_eq!(doors.query(&path(&first), &third.secret).await.status, 403);
+
+    place.tell(&[("USHER_EXPORT__DIR", tables.path().display().to_string())]);
+    let mut exporting = Process::start(&["projector"], &place.environment);
+    let holds = tables.path().join("audited/holds_v2.parquet");
+    let begun = Instant::now();
+    while !(holds.exists() && tables.path().join("exported.json").exists()) {
+        assert!(begun.elapsed() < PATIENCE, "{}", exporting.log());
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+    exporting.stop().await;
+    roles.projector.stop().await;
+}
+
+/// The log of an evening, in which the second one got the first one's seat.
+fn rewritten(from: &Path, to: &Path) {
+    let mut frames = Frames::open(from).unwrap();
+    let log = EmbeddedLog::open_part(to, 4).unwrap();
+    while let Some(Appended { partition, mut records }) = frames.next_append().unwrap() {
+        for stored in &mut records {
+            let text = String::from_utf8(stored.record.value.to_vec()).unwrap();
+            if text.starts_with(r#"{"type":"SeatsHeld""#) {
+                stored.record.value =
+                    text.replace(r#""seats":["S1"]"#, r#""seats":["S0"]"#).into_bytes().into();
+            }
+        }
+        log.restore(&[Appended { partition, records }]).unwrap();
+    }
+}
+
+#[tokio::test]
+async fn whoever_watches_is_told_at_once_that_a_rule_was_broken() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve"], &environment(&dir));
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "audited");
+    let log = dir.path().join("log.usher");
+    let mut honest =
+        Process::start(&["audit", "watch", "--log", &log.display().to_string()], &environment(&dir));
+    evening(&doors).await;
+    honest.ready().await;
+    usher.stop().await;
+    let false_log = dir.path().join("false.usher");
+    rewritten(&log, &false_log);
+    let watch = ["audit", "watch", "--log", &false_log.display().to_string()];
+    let mut watching = Process::start(&watch, &environment(&dir));
+    let begun = Instant::now();
+    let broken = |metrics: &str, rule: &str| {
+        let line = format!("usher_rules_broken_total{{rule=\"{rule}\"}} ");
+        metrics.lines().find_map(|it| it.strip_prefix(&line)?.parse::<u64>().ok())
+    };
+    let metrics = |url: String| async move { reqwest::get(format!("{url}/metrics")).await?.text().await };
+    loop {
+        let said = metrics(watching.url()).await.unwrap_or_default();
+        if broken(&said, "seats") == Some(1) && broken(&said, "unchanged") == Some(1) {
+            break;
+        }
+        assert!(begun.elapsed() < PATIENCE, "{said}\n{}", watching.log());
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+    assert!(watching.log().contains("A RULE WAS BROKEN"), "{}", watching.log());
+    let said = metrics(honest.url()).await.unwrap();
+    assert_eq!(broken(&said, "seats"), Some(0), "an honest log breaks none: {said}");
+    for (watching, code) in [(&mut watching, 1), (&mut honest, 0)] {
+        watching.signal("TERM");
+        assert_eq!(watching.ended().await, Some(code), "{}", watching.log());
+    }
+    let (code, said) = audit(&false_log, "check").await;
+    assert!(code == 1 && said.starts_with("A RULE WAS BROKEN"), "{said}");
+}

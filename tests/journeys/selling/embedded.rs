@@ -1,0 +1,251 @@
+//! One process, no servers.
+
+use std::fs::Permissions;
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
+use std::time::Duration;
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use usher_events::ids::OpeningId;
+use usher_log::embedded::EmbeddedLog;
+use usher_log::partition::partition_of;
+use uuid::Uuid;
+
+use crate::support::crowd::{Doors, Load, Visitor};
+use crate::support::process::{OPERATOR_KEY, Process};
+use crate::support::{log, machine};
+
+/// One process with its log in `dir`.
+pub(crate) fn environment(dir: &tempfile::TempDir) -> Vec<(String, String)> {
+    let settings = [
+        ("USHER_DATA__DIR", dir.path().display().to_string()),
+        ("USHER_LOG__PARTITIONS", "4".to_owned()),
+        ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
+    ];
+    settings.map(|(name, value)| (name.to_owned(), value)).to_vec()
+}
+
+#[tokio::test]
+async fn from_the_lobby_to_the_booking_in_one_process() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve", "--sample"], &environment(&dir));
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    crate::support::roles::whole_journey(&doors).await;
+    let sample = Doors { opening: "concert".to_owned(), ..doors.clone() };
+    assert_eq!(sample.query("", "").await.body["seats"]["free"], 974);
+    usher.stop().await;
+    assert!(usher.log().contains("stopped: every acknowledged command is in the log"), "{}", usher.log());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn nothing_acknowledged_is_lost_when_the_process_is_killed_ten_times() {
+    let _permit = machine::loading().await;
+    let dir = tempfile::tempdir().unwrap();
+    let mut usher = Process::start(&["serve"], &environment(&dir));
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    doors.schedule(2_000, 200).await;
+    let load = Load::start(&doors, 16, 2_000);
+    for _ in 0..10 {
+        load.go_on(150, Duration::from_secs(60)).await;
+        usher.kill_and_restart();
+    }
+    usher.ready().await;
+    load.go_on(150, Duration::from_secs(60)).await;
+    let acknowledged = load.stop().await;
+    let visitor = Visitor::new();
+    let as_of = visitor.join(&doors).await.as_of();
+    let status = doors.query(&format!("?after={as_of}"), "").await;
+    let booked = acknowledged
+        .iter()
+        .filter(|what| matches!(what, crate::support::crowd::Acknowledged::Booked { .. }))
+        .count();
+    assert!(status.body["seats"]["booked"].as_u64().unwrap() >= booked as u64, "{status:?}");
+    usher.stop().await;
+
+    let reopened = EmbeddedLog::open(&dir.path().join("log.usher"), 4).unwrap();
+    let events = log::valid_events(&log::read_all(&reopened, 4).await);
+    log::check(&events, &acknowledged);
+    println!("killed 10 times: {} acknowledged, none lost", acknowledged.len());
+}
+
+/// What others than the owner may do with anything in `path`, and with itself.
+fn open_to_others(path: &Path) -> Vec<String> {
+    let metadata = std::fs::metadata(path).unwrap();
+    let mode = metadata.permissions().mode() & 0o777;
+    let mut open = Vec::new();
+    if mode & 0o077 != 0 {
+        open.push(format!("{}: {mode:o}", path.display()));
+    }
+    if metadata.is_dir() {
+        let entries = std::fs::read_dir(path).unwrap();
+        open.extend(entries.flat_map(|entry| open_to_others(&entry.unwrap().path())));
+    }
+    open
+}
+
+#[tokio::test]
+async fn what_one_process_writes_no_other_account_can_read_whoever_made_its_directory() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let data = dir.path().join("data");
+    let receivers = format!(
+        "[{{name = \"shop\", url = \"http://127.0.0.1:1\", secrets = [\"whsec_{}\"]}}]",
+        "A".repeat(32)
+    );
+    let settings =
+        [("USHER_DATA__DIR", data.display().to_string()), ("USHER_WEBHOOKS__RECEIVERS", receivers)];
+    let settings = settings.map(|(name, value)| (name.to_owned(), value));
+    for _ in 0..2 {
+        let mut usher = Process::start(&["serve", "--sample"], &settings);
+        usher.ready().await;
+        for made in ["log.usher", "webhooks.redb", "draw.key", "pass.key", "operator.sha256"] {
+            assert!(data.join(made).exists(), "{made}");
+        }
+        assert_eq!(open_to_others(&data), [""; 0], "{}", usher.log());
+        usher.stop().await;
+        // As an older usher left it under the usual umask.
+        for (path, mode) in [("", 0o755), ("log.usher", 0o644), ("webhooks.redb", 0o644)] {
+            std::fs::set_permissions(data.join(path), Permissions::from_mode(mode)).unwrap();
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_directory_serves_one_process_and_the_second_says_so() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let first = Process::start(&["serve"], &environment(&dir));
+    first.ready().await;
+    let mut second = Process::start(&["serve"], &environment(&dir));
+    assert_eq!(second.ended().await, Some(1));
+    let said = second.log();
+    assert!(said.contains("another process has") && said.lines().count() == 1, "{said}");
+    let doors = Doors::new(vec![first.url()], first.url(), "journey");
+    let hold = format!("/holds/{}", Uuid::new_v4());
+    let unknown = doors.once(&first.url(), Method::PUT, &hold, &Visitor::new().secret, None).await.unwrap();
+    assert_eq!(unknown.status, 422, "the first one still answers: {unknown:?}");
+}
+
+/// An opening that is drawn in a year.
+fn far_off() -> Value {
+    let in_days = |days: i64| {
+        let at = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(24 * days);
+        at.to_string()
+    };
+    json!({"title": "A journey", "opens_at": in_days(365), "closes_at": in_days(366)})
+}
+
+/// A directory with an opening that was scheduled before draw keys were
+/// configured, and the environment with some.
+async fn configured_later() -> (tempfile::TempDir, Vec<(String, String)>) {
+    let dir = tempfile::tempdir().unwrap();
+    let mut environment = environment(&dir);
+    let mut usher = Process::start(&["serve"], &environment);
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_off())).await.status, 201);
+    usher.stop().await;
+    let keys = format!("[{{id = \"a\", secret = \"{}\"}}]", "k".repeat(40));
+    environment.push(("USHER_DRAW__KEYS".to_owned(), keys));
+    (dir, environment)
+}
+
+#[tokio::test]
+async fn draw_keys_that_are_configured_after_a_first_run_leave_its_openings_theirs() {
+    let _permit = machine::beside_others().await;
+    let (_dir, environment) = configured_later().await;
+    let usher = Process::start(&["serve"], &environment);
+    usher.ready().await;
+    assert!(usher.readiness().await.unwrap()["parts"]["writer"].is_null());
+    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+}
+
+#[tokio::test]
+async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
+    let _permit = machine::beside_others().await;
+    let (dir, environment) = configured_later().await;
+    std::fs::remove_file(dir.path().join("draw.key")).unwrap();
+    let usher = Process::start(&["serve"], &environment);
+    usher.ready().await;
+    let partition = |name: &str| partition_of(&OpeningId::new(name).unwrap(), 4);
+    let named = usher.readiness().await.unwrap()["parts"]["writer"].to_string();
+    let expected = format!("partition {}: draw key `local` does not match", partition("journey"));
+    assert!(named.contains(&expected), "{named}");
+    let other = (0..).map(|n| format!("other-{n}")).find(|name| partition(name) != partition("journey"));
+    let doors = Doors::new(vec![usher.url()], usher.url(), &other.unwrap());
+    assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_off())).await.status, 201);
+    assert_eq!(Visitor::new().join(&doors).await.status, 201);
+    let stuck = Doors { opening: "journey".to_owned(), ..doors };
+    assert_eq!(stuck.query("", "").await.body["state"], "scheduled", "its views are there");
+}
+
+#[tokio::test]
+async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    // No file may grow beyond this, in KiB: the log's fails as on a full disk.
+    let limited = ["bash", "-c", "trap '' XFSZ; ulimit -f 4096; exec \"$0\" \"$@\""];
+    let mut usher = Process::start_by(&limited, &["serve"], &environment(&dir));
+    usher.ready().await;
+    let mut body = far_off();
+    body["title"] = "x".repeat(2_000).into();
+    let seats: Vec<Value> = (0..5_000).map(|i| json!({"seat_guid": format!("S{i}")})).collect();
+    body["plans"] = json!({"hall": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}});
+    let mut kept = Vec::new();
+    for n in 0..200 {
+        let doors = Doors::new(vec![usher.url()], usher.url(), &format!("journey-{n}"));
+        match doors.once(&usher.url(), Method::PUT, "", OPERATOR_KEY, Some(body.clone())).await {
+            Some(answer) if answer.status == 201 => kept.push(doors.opening),
+            _ => break,
+        }
+    }
+    assert_eq!(usher.ended().await, Some(1), "{}", usher.log());
+    let log = usher.log();
+    let errors: Vec<&str> = log.lines().filter(|line| line.contains("ERROR")).collect();
+    assert!(matches!(errors[..], [one] if one.contains("the log's storage failed")), "{log}");
+
+    let again = Process::start(&["serve"], &environment(&dir));
+    again.ready().await;
+    for opening in kept {
+        let doors = Doors::new(vec![again.url()], again.url(), &opening);
+        assert_eq!(doors.query("", "").await.status, 200, "{opening} was acknowledged");
+    }
+}
+
+/// The visitor looked at two seats, went to the shop, and took two others in
+/// another window; the shop says only that the hold is paid.
+#[tokio::test]
+async fn who_books_a_swapped_hold_without_naming_its_seats_is_warned_of() {
+    let _permit = machine::beside_others().await;
+    let dir = tempfile::tempdir().unwrap();
+    let merchant = "merchant-key-merchant-key-merchant-key";
+    let mut settings = environment(&dir);
+    settings.push(("USHER_AUTH__MERCHANT_KEY".to_owned(), merchant.to_owned()));
+    let usher = Process::start(&["serve"], &settings);
+    usher.ready().await;
+    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    doors.schedule(40, 10).await;
+    let shop = json!({ "payment": "merchant", "booking_names_seats": false });
+    assert_eq!(doors.patch("/policy", OPERATOR_KEY, shop).await.status, 200);
+    for (seat, other) in [("S11", None), ("S1", Some("S2"))] {
+        let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
+        visitor.join(&doors).await;
+        visitor.enter(&doors).await;
+        visitor.hold(&doors, hold, &[seat]).await;
+        if let Some(other) = other {
+            let others = json!({ "seats": [other] });
+            let swapped = doors.patch(&format!("/holds/{hold}"), &visitor.secret, others).await;
+            assert_eq!(swapped.status, 200, "{swapped:?}");
+        }
+        let paid = json!({ "hold": hold, "payment_reference": format!("paid-{hold}") });
+        let booked = doors.command(Method::PUT, &format!("/bookings/{booking}"), merchant, Some(paid)).await;
+        assert_eq!(booked.status, 201, "{booked:?}");
+        let warned = usher.log().contains("after a seat swap");
+        assert_eq!(warned, other.is_some(), "{}", usher.log());
+    }
+}

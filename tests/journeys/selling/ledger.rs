@@ -1,0 +1,198 @@
+//! After random histories with every command, all sources agree on every figure that they share: the query API, the
+//! lists, SQL views, exports, webhooks, the audit report, and the shop's own books.
+
+mod figures;
+mod history;
+
+use std::time::{Duration, Instant};
+
+use serde_json::Value;
+use uuid::Uuid;
+
+use self::figures::Sources;
+use self::history::History;
+use crate::selling::embedded::environment;
+use crate::support::machine;
+use crate::support::process::{OPERATOR_KEY, Process};
+use crate::support::roles::Roles;
+use crate::support::servers::Deployment;
+use crate::support::shop::Shop;
+
+const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
+const PATIENCE: Duration = Duration::from_secs(120);
+const TABLES: [&str; 9] = [
+    "sales_v1",
+    "holds_v2",
+    "sell_through_v2",
+    "evenings_v1",
+    "visitors_v1",
+    "bookings_v1",
+    "refunds_v1",
+    "check_ins_v1",
+    "showings_v1",
+];
+
+/// The HTTP API of one opening.
+#[derive(Clone)]
+struct Api {
+    client: reqwest::Client,
+    command: String,
+    query: String,
+    opening: String,
+}
+
+impl Api {
+    /// Sends a `route` like `PUT /holds/1`, and retries as the API asks.
+    async fn send(&self, key: &str, route: &str, body: Value) -> (u16, Value) {
+        let (method, path) = route.split_once(' ').unwrap();
+        let base = if method == "GET" { &self.query } else { &self.command };
+        let (url, id) = (format!("{base}/v1/openings/{}{path}", self.opening), Uuid::new_v4().to_string());
+        until(route, async || {
+            let request = self.client.request(method.parse().unwrap(), &url).header("idempotency-key", &id);
+            let request = if body.is_null() { request } else { request.json(&body) };
+            let response = request.bearer_auth(key).send().await.unwrap();
+            let (status, body) = (response.status().as_u16(), response.json().await.unwrap());
+            assert!(status < 500 || status == 503, "{route}: {body}");
+            (status != 503).then_some((status, body))
+        })
+        .await
+    }
+
+    async fn get(&self, path: &str) -> Value {
+        let (status, body) = self.send(OPERATOR_KEY, &format!("GET {path}"), Value::Null).await;
+        assert_eq!(status, 200, "{path}: {body}");
+        body
+    }
+}
+
+async fn until<T>(what: &str, mut found: impl AsyncFnMut() -> Option<T>) -> T {
+    let begun = Instant::now();
+    loop {
+        if let Some(found) = found().await {
+            return found;
+        }
+        assert!(begun.elapsed() < PATIENCE, "gave up on {what}");
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+}
+
+/// Runs a subcommand that reads the log.
+async fn run(words: &[&str], environment: &[(String, String)]) {
+    let mut process = Process::start(words, environment);
+    assert_eq!(process.ended().await, Some(0), "{}", process.log());
+}
+
+async fn sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
+    let pool = sqlx::PgPool::connect(url).await.unwrap();
+    let (partition, position) = as_of.split_once('.').unwrap();
+    let caught_up = format!(
+        "SELECT count(*) = 3 FROM places
+         WHERE projection IN ('analytics', 'seat_events', 'outcomes') AND partition = {partition} AND position >= {position}"
+    );
+    let is_there =
+        async || sqlx::query_scalar(sqlx::AssertSqlSafe(caught_up.clone())).fetch_one(&pool).await.unwrap();
+    until("the SQL views", async || bool::then_some(is_there().await, ())).await;
+    let mut tables = Vec::new();
+    for table in TABLES {
+        let query = format!("SELECT to_jsonb(rows) FROM analytics.{table} AS rows WHERE opening = $1");
+        tables.push(
+            sqlx::query_scalar(sqlx::AssertSqlSafe(query)).bind(opening).fetch_all(&pool).await.unwrap(),
+        );
+    }
+    tables
+}
+
+/// Plays the histories of `seeds` at once, and compares the sources of each.
+async fn all_agree(
+    command: &Process,
+    query: &Process,
+    shop: &Shop,
+    environment: &[(String, String)],
+    seeds: &[u64],
+) {
+    let histories = seeds.iter().map(|seed| {
+        let opening = format!("seed-{seed}");
+        History::play(
+            Api { client: reqwest::Client::new(), command: command.url(), query: query.url(), opening },
+            *seed,
+        )
+    });
+    let (mut disagreements, mut accepted) = (Vec::new(), std::collections::BTreeSet::new());
+    for history in futures::future::join_all(histories).await {
+        let (api, dir) = (&history.api, tempfile::tempdir().unwrap());
+        let (report, out) = (dir.path().join("report.json"), dir.path().to_str().unwrap());
+        run(&["audit", "report", "--opening", &api.opening, "--json", report.to_str().unwrap()], environment)
+            .await;
+        run(&["export", "--opening", &api.opening, "--format", "jsonl", "--out", out], environment).await;
+        let table = |name| {
+            let text = std::fs::read_to_string(dir.path().join(format!("{name}.jsonl"))).unwrap();
+            text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+        };
+        let postgres = environment.iter().find(|(name, _)| name == "USHER_POSTGRES__URL");
+        let get = async |path| api.get(&format!("/{path}?after={}", history.as_of)).await;
+        let is_last = |(_, data): &(String, Value)| data["title"] == history::LAST_TITLE;
+        let sources = Sources {
+            sales: get("sales").await,
+            report: get("report").await,
+            bookings: get("bookings").await,
+            holds: get("holds").await,
+            refunds: get("refunds").await,
+            audit: serde_json::from_slice(&std::fs::read(&report).unwrap()).unwrap(),
+            exports: TABLES.map(table).to_vec(),
+            sql: match postgres {
+                Some((_, url)) => Some(sql_views(url, &api.opening, &history.as_of).await),
+                None => None,
+            },
+            webhooks: until("webhooks", async || {
+                Some(shop.data(&api.opening)).filter(|all| all.iter().any(is_last))
+            })
+            .await,
+        };
+        disagreements.extend(
+            sources.disagreements(&history).into_iter().map(|line| format!("{}: {line}", api.opening)),
+        );
+        accepted.extend(history.accepted);
+    }
+    assert!(disagreements.is_empty(), "{}", disagreements.join("\n"));
+    let missing: Vec<_> = history::COMMANDS.iter().filter(|(name, _)| !accepted.contains(name)).collect();
+    assert!(missing.is_empty(), "never accepted: {missing:?}");
+}
+
+fn with_shop(mut environment: Vec<(String, String)>, shop: &Shop) -> Vec<(String, String)> {
+    environment.extend([shop.setting(), ("USHER_AUTH__MERCHANT_KEY".to_owned(), MERCHANT_KEY.to_owned())]);
+    environment
+}
+
+async fn on_serve(seeds: &[u64]) {
+    let (dir, shop) = (tempfile::tempdir().unwrap(), Shop::open().await);
+    let environment = with_shop(environment(&dir), &shop);
+    let usher = Process::start(&["serve"], &environment);
+    usher.ready().await;
+    all_agree(&usher, &usher, &shop, &environment, seeds).await;
+}
+
+async fn over_postgres(seeds: &[u64]) {
+    let (mut deployment, shop) = (Deployment::new().await, Shop::open().await);
+    deployment.environment = with_shop(deployment.environment, &shop);
+    let roles = Roles::start(&deployment, 1).await;
+    all_agree(&roles.commands[0], &roles.query, &shop, &deployment.environment, seeds).await;
+}
+
+#[tokio::test]
+async fn every_source_of_serve_agrees_on_seats_and_money() {
+    let _permit = machine::beside_others().await;
+    on_serve(&[0, 1, 2, 3]).await;
+}
+
+#[tokio::test]
+async fn every_source_over_postgres_agrees_on_seats_and_money() {
+    let _permit = machine::beside_others().await;
+    over_postgres(&[4, 5, 6, 7]).await;
+}
+
+#[tokio::test]
+#[ignore = "a trial: more histories"]
+async fn every_source_agrees_after_many_histories() {
+    let _permit = machine::alone().await;
+    over_postgres(&Vec::from_iter(100..124)).await;
+}

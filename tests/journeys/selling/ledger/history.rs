@@ -1,0 +1,396 @@
+//! A random sale, as its visitors, its shop and its staff play it. Many of the commands are refused.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rand::rngs::StdRng;
+use rand::seq::IndexedRandom;
+use rand::{Rng, SeedableRng};
+use serde_json::{Value, json};
+use usher_events::time::Timestamp;
+use uuid::Uuid;
+
+use super::{Api, MERCHANT_KEY, until};
+use crate::support::crowd::Visitor;
+use crate::support::process::OPERATOR_KEY;
+
+const STEPS: usize = 300;
+const SHOWINGS: [&str; 3] = ["early", "late", "spare"];
+/// The change of a showing that ends every history, so that the last webhook is known.
+pub(super) const LAST_TITLE: &str = "The end";
+/// With how often each is tried.
+pub(super) const COMMANDS: [(&str, u32); 23] = [
+    ("hold", 16),
+    ("hold best", 3),
+    ("hold for the house", 4),
+    ("swap", 5),
+    ("extend", 1),
+    ("release", 3),
+    ("leave", 2),
+    ("remove", 3),
+    ("start payment", 5),
+    ("end payment", 4),
+    ("confirm", 22),
+    ("cancel", 3),
+    ("cancel seat", 4),
+    ("cancel and block", 3),
+    ("move", 7),
+    ("check in", 4),
+    ("undo check-in", 2),
+    ("replace code", 2),
+    ("pay refund", 4),
+    ("block", 4),
+    ("change prices", 3),
+    ("change hall", 3),
+    ("cancel showing", 1),
+];
+
+struct Hold {
+    /// As it was last returned.
+    state: Value,
+    key: String,
+    ticket: Option<String>,
+    payments: Vec<Uuid>,
+}
+
+pub(super) struct History {
+    pub(super) api: Api,
+    rng: StdRng,
+    /// Odd seeds have ticket types, changed prices and stated amounts.
+    has_fares: bool,
+    /// Whether visitors may confirm, without paying.
+    is_free: bool,
+    holds: Vec<Hold>,
+    bookings: Vec<(Value, String)>,
+    check_ins: Vec<Uuid>,
+    /// What the shop and the box office took, by payment reference.
+    pub(super) taken: BTreeMap<String, u64>,
+    /// The problems `refund-due`.
+    pub(super) problems: Vec<Value>,
+    pub(super) accepted: BTreeSet<&'static str>,
+    pub(super) as_of: String,
+}
+
+fn won(amount: u64) -> Value {
+    json!({"amount": amount, "currency": "KRW"})
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().unwrap().to_owned()
+}
+
+fn seating(rows: &[&str]) -> Value {
+    let row = |row: &&str| {
+        let category = if *row == "A" { "Prime" } else { "Standard" };
+        let seats: Vec<_> =
+            (1..=8).map(|n| json!({"seat_guid": format!("{row}{n}"), "category": category})).collect();
+        json!({"row_number": row, "seats": seats})
+    };
+    let rows: Vec<_> = rows.iter().map(row).collect();
+    json!({"name": "Hall", "categories": [{"name": "Prime"}, {"name": "Standard"}], "zones": [{"rows": rows}]})
+}
+
+impl History {
+    pub(super) async fn play(api: Api, seed: u64) -> Self {
+        let mut history = Self {
+            api,
+            rng: StdRng::seed_from_u64(seed),
+            has_fares: seed % 2 == 1,
+            is_free: seed % 4 == 2,
+            holds: Vec::new(),
+            bookings: Vec::new(),
+            check_ins: Vec::new(),
+            taken: BTreeMap::new(),
+            problems: Vec::new(),
+            accepted: BTreeSet::new(),
+            as_of: String::new(),
+        };
+        history.schedule().await;
+        history.let_holds_expire().await;
+        for _ in 0..STEPS {
+            let (command, _) = *COMMANDS.choose_weighted(&mut history.rng, |(_, weight)| *weight).unwrap();
+            if history.step(command).await.is_some() {
+                history.accepted.insert(command);
+            }
+        }
+        let last = history.staff("PATCH /showings/early", json!({"title": LAST_TITLE})).await.unwrap();
+        history.as_of = text(&last["as_of"]);
+        history
+    }
+
+    /// The response, unless the command was refused.
+    async fn send(&self, key: &str, route: &str, body: Value) -> Option<Value> {
+        let (status, body) = self.api.send(key, route, body).await;
+        (status < 300).then_some(body)
+    }
+
+    async fn staff(&self, route: &str, body: Value) -> Option<Value> {
+        self.send(OPERATOR_KEY, route, body).await
+    }
+
+    async fn schedule(&self) {
+        let details = |standard| {
+            let mut details = json!({
+                "category_prices": {"Prime": won(20_000), "Standard": won(standard)}, "seat_prices": {"B8": won(7_000)},
+                "kinds": {"B1": "house"}, "blocked": {"A8": "a pillar"},
+            });
+            if self.has_fares {
+                let youth = json!({"name": "Youth", "category_prices": {"Prime": won(15_000), "Standard": won(8_000)}});
+                details["ticket_types"] = json!([{"name": "Adult"}, youth, {"name": "Infant", "category_prices": {"Standard": won(0)}}]);
+            }
+            details
+        };
+        let in_s = |seconds| Timestamp::now().plus_s(seconds).to_rfc3339();
+        let showings =
+            SHOWINGS.map(|id| json!({"showing": id, "title": id, "starts_at": in_s(86_400), "plan": "hall"}));
+        let mut policy = json!({
+            "capacity": 1_000, "stay_for_s": 7_200, "hold_for_s": 5, "max_seats": 4, "books_again": true,
+            "cancel_until_s": 0, "late_payment_grace_s": 7_200, "payment": if self.is_free { "none" } else { "merchant" },
+        });
+        if self.has_fares {
+            policy["max_payment_s"] = json!(86_400);
+        }
+        let opening = json!({
+            "title": "Random", "opens_at": in_s(0), "closes_at": in_s(7_200), "policy": policy, "showings": showings,
+            "plans": {"hall": seating(&["A", "B", "C"]), "larger": seating(&["D", "A", "B", "C"]), "dearer": seating(&["A", "B"])},
+            "details": {"hall": details(10_000), "larger": details(10_000), "dearer": details(25_000)},
+        });
+        let (status, body) = self.api.send(OPERATOR_KEY, "PUT ", opening).await;
+        assert_eq!(status, 201, "{body}");
+    }
+
+    /// Holds to pay for late, also after their showing has another hall. No timer is due after this.
+    async fn let_holds_expire(&mut self) {
+        for (showing, seat) in
+            [("spare", "B2"), ("spare", "C3"), ("early", "B3"), ("late", "A1"), ("late", "C5")]
+        {
+            self.hold(json!({"showing": showing, "seats": [seat]})).await.unwrap();
+        }
+        let as_of = self.staff("PATCH /policy", json!({"hold_for_s": 3_600})).await.unwrap()["as_of"].clone();
+        let live = format!("/holds?state=live&after={}", text(&as_of));
+        until("holds to expire", async || (self.api.get(&live).await["total"] == 0).then_some(())).await;
+        self.confirm(0).await;
+        self.staff("PATCH /showings/spare", json!({"plan": "dearer"})).await;
+    }
+
+    async fn hold(&mut self, body: Value) -> Option<Value> {
+        let visitor = Visitor::new();
+        let path = format!("/tickets/{}", visitor.ticket);
+        self.send(&visitor.secret, &format!("PUT {path}"), json!({})).await.unwrap();
+        until("entry", async || self.send(&visitor.secret, &format!("PUT {path}/entry"), json!({})).await)
+            .await;
+        self.hold_as(visitor.secret.clone(), Some(path), body).await
+    }
+
+    async fn hold_as(&mut self, key: String, ticket: Option<String>, body: Value) -> Option<Value> {
+        let state = self.send(&key, &format!("PUT /holds/{}", Uuid::new_v4()), body).await?;
+        self.holds.push(Hold { state: state.clone(), key, ticket, payments: Vec::new() });
+        Some(state)
+    }
+
+    fn seats(&mut self, count: usize) -> Vec<String> {
+        (0..count)
+            .map(|_| {
+                format!(
+                    "{}{}",
+                    ["A", "B", "C", "C", "B"].choose(&mut self.rng).unwrap(),
+                    self.rng.random_range(1..=8)
+                )
+            })
+            .collect()
+    }
+
+    /// Some seats, with ticket types if there are any.
+    fn choice(&mut self, mut body: Value) -> Value {
+        let count = self.rng.random_range(1..=3);
+        let seats = self.seats(count);
+        if self.has_fares {
+            body["ticket_types"] =
+                json!({&seats[0]: (["Adult", "Youth", "Youth", "Infant"].choose(&mut self.rng))});
+        }
+        body["seats"] = json!(seats);
+        body
+    }
+
+    /// One of the last few, so that commands meet.
+    fn recent(&mut self, count: usize) -> Option<usize> {
+        let back = if self.rng.random_bool(0.85) { 3 } else { count };
+        (count > 0).then(|| self.rng.random_range(count.saturating_sub(back)..count))
+    }
+
+    async fn confirm(&mut self, at: usize) -> Option<Value> {
+        let Hold { state, key, ticket, .. } = &self.holds[at];
+        let (state, own_key, is_house) = (state.clone(), key.clone(), ticket.is_none());
+        let is_unpaid = self.is_free && !is_house && self.rng.random_bool(0.7);
+        let reference = format!("{}-{}", if is_unpaid { "unpaid" } else { "paid" }, Uuid::new_v4());
+        let mut body =
+            json!({"hold": state["hold"], "payment_reference": reference, "seats": state["seats"]});
+        let places = state["places"].as_array().unwrap().iter();
+        let mut paid: BTreeMap<_, _> =
+            places.map(|place| (text(&place["seat"]), place["price"]["amount"].as_u64().unwrap())).collect();
+        if self.rng.random_bool(0.08) {
+            paid = BTreeMap::from([(self.seats(1).remove(0), 1_000)]);
+            // With a seat that no hall has, so that they are never the hold's.
+            body["seats"] = json!(paid.keys().chain([&"Z9".to_owned()]).collect::<Vec<_>>());
+            paid.insert("Z9".to_owned(), 500);
+        }
+        if self.has_fares && self.rng.random_bool(0.5) {
+            paid.values_mut().for_each(|amount| *amount = *amount / 10 * self.rng.random_range(0..10));
+            body["paid"] = paid.iter().map(|(seat, amount)| (seat.clone(), won(*amount))).collect();
+        }
+        let key = if is_house || is_unpaid { &own_key } else { MERCHANT_KEY };
+        let (status, answer) = self.api.send(key, &format!("PUT /bookings/{}", Uuid::new_v4()), body).await;
+        let is_due = answer["type"] == "urn:usher:problem:refund-due";
+        if !is_unpaid && (status == 201 || is_due) {
+            self.taken.insert(reference, paid.values().sum());
+        }
+        self.problems.extend(is_due.then(|| answer.clone()));
+        self.bookings.extend((status == 201).then(|| (answer.clone(), own_key)));
+        (status == 201).then_some(answer)
+    }
+
+    async fn step(&mut self, command: &str) -> Option<Value> {
+        let showing = *SHOWINGS.choose(&mut self.rng)?;
+        let of_showing = format!("PATCH /showings/{showing}");
+        match command {
+            "hold" => {
+                let body = self.choice(json!({"showing": showing}));
+                self.hold(body).await
+            }
+            "hold best" => {
+                self.hold(json!({"showing": showing, "best": {"count": 2, "relax": "single"}})).await
+            }
+            "hold for the house" => {
+                let body = self.choice(json!({"showing": showing}));
+                self.hold_as(OPERATOR_KEY.to_owned(), None, body).await
+            }
+            "block" => {
+                let (seats, frees) = (self.seats(1), self.rng.random_bool(0.5));
+                let body = if frees {
+                    json!({"free": ["A8", "B1"]})
+                } else {
+                    json!({"block": seats, "reason": "a camera"})
+                };
+                self.staff(&format!("{of_showing}/seats"), body).await
+            }
+            "change prices" if self.has_fares => {
+                let prices = [
+                    json!({}),
+                    json!({"category_prices": {"Standard": won(12_000)}}),
+                    json!({"seat_prices": {"A2": won(30_000)}}),
+                ];
+                let prices = prices.choose(&mut self.rng);
+                self.staff(&of_showing, json!({"prices": prices})).await
+            }
+            "change hall" => {
+                let plan = ["hall", "larger", "dearer"].choose(&mut self.rng);
+                self.staff(&of_showing, json!({"plan": plan})).await
+            }
+            "cancel showing" => {
+                let cancelled = self.staff(&of_showing, json!({"cancelled": true})).await;
+                if showing != "late" {
+                    self.staff(&of_showing, json!({"cancelled": false})).await;
+                }
+                cancelled
+            }
+            "undo check-in" => {
+                let at = self.recent(self.check_ins.len())?;
+                self.staff(&format!("DELETE /check-ins/{}", self.check_ins[at]), Value::Null).await
+            }
+            "pay refund" => {
+                let (booking, _) = self.bookings.choose(&mut self.rng)?;
+                let of_booking =
+                    format!("{}.{}", text(&booking["booking"]), booking["seats"].as_array()?.len());
+                let of_problem = self
+                    .problems
+                    .choose(&mut self.rng)
+                    .map(|problem| format!("{}.0", text(&problem["booking"])));
+                let refund = of_problem.filter(|_| self.rng.random_bool(0.4)).unwrap_or(of_booking);
+                self.send(MERCHANT_KEY, &format!("PUT /refunds/{refund}/payment"), Value::Null).await
+            }
+            "cancel" | "cancel seat" | "cancel and block" | "move" | "check in" | "replace code" => {
+                self.change_booking(command).await
+            }
+            _ => self.change_hold(command).await,
+        }
+    }
+
+    async fn change_hold(&mut self, command: &str) -> Option<Value> {
+        let at = self.recent(self.holds.len())?;
+        let (path, key) =
+            (format!("/holds/{}", text(&self.holds[at].state["hold"])), self.holds[at].key.clone());
+        let state = match command {
+            "confirm" => return self.confirm(at).await,
+            "leave" => {
+                return self
+                    .send(&key, &format!("DELETE {}", self.holds[at].ticket.as_ref()?), Value::Null)
+                    .await;
+            }
+            "remove" => {
+                let route = format!("DELETE {}?reason=script", self.holds[at].ticket.as_ref()?);
+                return self.staff(&route, Value::Null).await;
+            }
+            "swap" => {
+                let body = self.choice(json!({}));
+                self.holds[at].state = self.send(&key, &format!("PATCH {path}"), body).await?;
+                return Some(Value::Null);
+            }
+            "extend" => {
+                self.send(&key, &format!("PUT {path}/extensions/{}", Uuid::new_v4()), json!({})).await
+            }
+            "release" => {
+                let key = if self.rng.random_bool(0.3) { MERCHANT_KEY } else { &key };
+                self.send(key, &format!("DELETE {path}"), Value::Null).await
+            }
+            "start payment" => {
+                let pay_by = Timestamp::now().plus_s(40_000).to_rfc3339();
+                let (body, payment) =
+                    (if self.has_fares { json!({"pay_by": pay_by}) } else { json!({}) }, Uuid::new_v4());
+                self.holds[at].payments.push(payment);
+                self.send(MERCHANT_KEY, &format!("PUT {path}/payments/{payment}"), body).await
+            }
+            "end payment" => {
+                let hold = self.holds.iter_mut().rfind(|hold| !hold.payments.is_empty())?;
+                let route =
+                    format!("DELETE /holds/{}/payments/{}", text(&hold.state["hold"]), hold.payments.pop()?);
+                self.send(MERCHANT_KEY, &route, Value::Null).await
+            }
+            _ => None,
+        };
+        state.map(|_| Value::Null)
+    }
+
+    async fn change_booking(&mut self, command: &str) -> Option<Value> {
+        let at = self.recent(self.bookings.len())?;
+        let (booking, own_key) = self.bookings[at].clone();
+        let (path, mut seats) =
+            (format!("/bookings/{}", text(&booking["booking"])), booking["seats"].as_array()?.clone());
+        let key = *[own_key.as_str(), MERCHANT_KEY, OPERATOR_KEY].choose(&mut self.rng)?;
+        let seat = text(seats.choose(&mut self.rng)?);
+        self.bookings[at].0 = match command {
+            "cancel" => self.send(key, &format!("DELETE {path}"), Value::Null).await?,
+            "cancel seat" => self.send(key, &format!("DELETE {path}/seats/{seat}"), Value::Null).await?,
+            "cancel and block" => {
+                self.staff(&format!("DELETE {path}/seats/{seat}?block=broken"), Value::Null).await?
+            }
+            "replace code" => self.staff(&format!("DELETE {path}/code"), Value::Null).await?,
+            "move" => {
+                seats[0] = json!(self.seats(1)[0]);
+                let block = self.rng.random_bool(0.3).then_some("broken");
+                self.staff(&format!("PATCH {path}"), json!({"seats": seats, "block": block})).await?
+            }
+            _ => {
+                let (id, mut body) = (Uuid::new_v4(), json!({"reference": booking["reference"]}));
+                if self.rng.random_bool(0.6) {
+                    body["seats"] = json!([seat]);
+                }
+                if self.rng.random_bool(0.3) {
+                    body["at"] = json!(Timestamp::now().to_rfc3339());
+                }
+                let guests = self.staff(&format!("PUT /check-ins/{id}"), body).await?;
+                self.check_ins.push(id);
+                return Some(guests);
+            }
+        };
+        Some(Value::Null)
+    }
+}

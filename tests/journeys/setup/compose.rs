@@ -1,0 +1,87 @@
+//! What `compose/compose.yaml` starts, run natively: its roles with the
+//! environment that it states, behind its proxy.
+
+use std::path::Path;
+use std::time::Duration;
+
+use serde_norway::Value;
+
+use crate::setup::readme;
+use crate::setup::smoke::{Smoke, Target};
+use crate::support::machine;
+use crate::support::process::Process;
+use crate::support::proxy::Proxy;
+use crate::support::servers::Deployment;
+
+fn read(name: &str) -> String {
+    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("compose").join(name)).unwrap()
+}
+
+/// The services, by their names.
+fn services() -> Value {
+    let mut file: Value = serde_norway::from_str(&read("compose.yaml")).unwrap();
+    file.apply_merge().unwrap();
+    file["services"].clone()
+}
+
+/// The settings of a service. The servers are those of the tests, and a place of
+/// its own in them; all else is as the file says.
+fn environment(service: &Value, place: &Deployment, data: &Path) -> Vec<(String, String)> {
+    assert_eq!(service["image"], "usher");
+    let stated = service["environment"].as_mapping().unwrap().iter();
+    let stated = stated.map(|(name, value)| (name.as_str().unwrap(), value.as_str().unwrap()));
+    let servers = ["USHER_KAFKA__", "USHER_REDIS__", "USHER_POSTGRES__"];
+    let is_of_servers =
+        |name: &str| servers.iter().any(|section| name.starts_with(section)) && !name.ends_with("_MS");
+    let mut environment: Vec<(String, String)> =
+        place.environment.iter().filter(|(name, _)| is_of_servers(name)).cloned().collect();
+    for (name, value) in stated {
+        if is_of_servers(name) {
+            assert!(environment.iter().any(|(known, _)| known == name), "{name} is of the servers");
+        } else {
+            environment.push((name.to_owned(), value.to_owned()));
+        }
+    }
+    environment.push(("USHER_DATA__DIR".to_owned(), data.display().to_string()));
+    // A service that the file gives no address must not get one from the tests.
+    for address in ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"] {
+        environment.retain(|(name, _)| name != address || service["environment"].get(address).is_some());
+    }
+    environment
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
+    let _permit = machine::beside_others().await;
+    let (services, place, data) = (services(), Deployment::new().await, tempfile::tempdir().unwrap());
+    let smoke = Smoke::new();
+    let settings =
+        |name: &str| [environment(&services[name], &place, data.path()), vec![smoke.receiver()]].concat();
+    let start = |name: &str| {
+        let words: Vec<&str> = services[name]["command"].as_str().unwrap().split(' ').collect();
+        Process::start(&words, &settings(name))
+    };
+    let mut migrate = start("migrate");
+    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    let roles = ["command", "projector", "query"].map(|name| (name, start(name)));
+    let mut caddyfile = read("Caddyfile");
+    for (name, role) in &roles {
+        role.ready().await;
+        caddyfile = caddyfile.replace(&format!("{name}:8080"), role.url().trim_start_matches("http://"));
+    }
+    let proxy = Proxy::start(&caddyfile).await;
+    let status =
+        async |path: &str| reqwest::get(format!("{}{path}", proxy.url())).await.unwrap().status().as_u16();
+    assert_eq!(status("/openings/concert").await, 200);
+    // The command adds it when it decides everything.
+    while status("/v1/openings/concert").await != 200 {
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    assert_eq!([status("/metrics").await, status("/health/ready").await], [404, 404]);
+    let (url, saved) = (&proxy.url(), data.path().join("smoke.json"));
+    let target = Target { queries: url, commands: url, log: "kafka", environment: &settings("command") };
+    // Saving creates and revokes API keys, which every role must learn of.
+    smoke.passes(target, &["--save", saved.to_str().unwrap()]).await;
+    let said = tokio::task::block_in_place(|| readme::journey(&proxy.url(), &proxy.url()));
+    assert!(said.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{said}");
+}

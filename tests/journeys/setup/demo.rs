@@ -1,0 +1,116 @@
+//! `compose/demo`, run as a user runs it.
+
+use std::net::{TcpListener, TcpStream};
+use std::path::Path;
+use std::process::Command;
+use std::time::{Duration, Instant};
+
+use crate::setup::readme;
+use crate::setup::smoke::{Smoke, Target};
+use crate::support::machine;
+use crate::support::own_redis::free_port;
+use crate::support::process::{Process, binary};
+
+const START_TIMEOUT: Duration = Duration::from_secs(300);
+
+struct Demo(Process);
+
+impl Demo {
+    fn start(port: u16, settings: &[(String, String)]) -> Self {
+        let script = concat!(env!("CARGO_MANIFEST_DIR"), "/compose/demo");
+        let binary = ("USHER_BINARY".to_owned(), binary().to_owned());
+        // Tests that run as a background job inherit an ignored SIGINT, which bash cannot trap.
+        let arguments = ["--default-signal=INT", script, "--port", &port.to_string()];
+        Self(Process::start_other("env", &arguments, &[settings, &[binary]].concat()))
+    }
+
+    /// Waits for the summary, and returns the value behind `label`.
+    async fn printed(&mut self, label: &str) -> String {
+        let begun = Instant::now();
+        while !self.0.log().contains("Ctrl-C stops") {
+            assert!(self.0.runs() && begun.elapsed() < START_TIMEOUT, "the demo did not start");
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+        self.0.log().lines().find_map(|line| line.trim().strip_prefix(label)).unwrap().trim().to_owned()
+    }
+
+    /// The ids of the roles' and the servers' processes.
+    async fn processes(&mut self) -> Vec<String> {
+        let servers = readme::run(&format!(". {}; $USHER_STACK status", self.printed("settings").await), &[]);
+        let listed = self.0.log() + &servers;
+        listed.lines().filter_map(|line| Some(line.split_once(", process ")?.1.to_owned())).collect()
+    }
+
+    async fn assert_cleaned_up(&mut self, port: u16, processes: &[String]) {
+        assert_eq!(processes.len(), 6);
+        for id in processes {
+            let command_line = std::fs::read_to_string(format!("/proc/{id}/cmdline")).unwrap_or_default();
+            assert_eq!(command_line, "", "process {id} still runs");
+        }
+        assert!(TcpStream::connect(("127.0.0.1", port)).is_err(), "the proxy still runs");
+        assert!(!Path::new(&self.printed("settings").await).parent().unwrap().exists());
+    }
+}
+
+impl Drop for Demo {
+    /// `Process` would send SIGKILL, which leaves the servers running.
+    fn drop(&mut self) {
+        if self.0.runs() {
+            self.0.signal("TERM");
+        }
+        let begun = Instant::now();
+        while self.0.runs() && begun.elapsed() < START_TIMEOUT {
+            std::thread::sleep(Duration::from_millis(100));
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn it_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
+    let _permit = machine::beside_others().await;
+    let (smoke, port) = (Smoke::new(), free_port());
+    let mut demo = Demo::start(port, &[smoke.receiver()]);
+    for page in ["waiting room", "console", "API"] {
+        assert_eq!(reqwest::get(demo.printed(page).await).await.unwrap().status(), 200, "{page}");
+    }
+    let settings = readme::run(&format!(". {}; env | grep ^USHER_", demo.printed("settings").await), &[]);
+    assert!(settings.contains(&format!("OPERATOR_KEY={}\n", demo.printed("operator key").await)));
+    let settings = settings.lines().filter_map(|line| line.split_once('='));
+    let environment: Vec<_> = settings.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    let url = &format!("http://127.0.0.1:{port}");
+    smoke.passes(Target { queries: url, commands: url, log: "kafka", environment: &environment }, &[]).await;
+    let output = tokio::task::block_in_place(|| readme::journey(url, url));
+    assert!(output.lines().last().unwrap().contains(r#""seats":["G7","G8"]"#), "{output}");
+
+    let processes = demo.processes().await;
+    demo.0.signal("INT");
+    assert_eq!(demo.0.ended().await, Some(0));
+    demo.assert_cleaned_up(port, &processes).await;
+}
+
+#[tokio::test]
+async fn a_role_that_dies_is_named_and_everything_else_is_stopped() {
+    let _permit = machine::beside_others().await;
+    let port = free_port();
+    let mut demo = Demo::start(port, &[]);
+    let (processes, projector) = (demo.processes().await, demo.printed("projector").await);
+    assert!(
+        Command::new("kill")
+            .args(["-KILL", projector.rsplit(' ').next().unwrap()])
+            .status()
+            .unwrap()
+            .success()
+    );
+    assert_eq!(demo.0.ended().await, Some(1));
+    assert!(demo.0.log().contains("projector exited with code 137"));
+    demo.assert_cleaned_up(port, &processes).await;
+}
+
+#[tokio::test]
+async fn a_port_in_use_is_named_before_anything_starts() {
+    let taken = TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = taken.local_addr().unwrap().port();
+    let mut demo = Demo::start(port, &[]);
+    assert_eq!(demo.0.ended().await, Some(1));
+    assert!(demo.0.log().starts_with(&format!("demo: port {port} is in use")));
+}

@@ -1,0 +1,98 @@
+//! A topic's records as Kafka has them, byte for byte.
+
+use std::fs;
+use std::path::Path;
+use std::time::{Duration, Instant};
+
+use rdkafka::ClientConfig;
+use rdkafka::consumer::{BaseConsumer, Consumer};
+use rdkafka::message::{BorrowedMessage, Header, Headers, Message, OwnedHeaders};
+use rdkafka::producer::{BaseRecord, DefaultProducerContext, Producer, ThreadedProducer};
+use rdkafka::topic_partition_list::{Offset, TopicPartitionList};
+use serde::{Deserialize, Serialize};
+
+use crate::support::process::Process;
+use crate::support::roles::PARTITIONS;
+use crate::support::servers::Deployment;
+
+const WITHIN: Duration = Duration::from_secs(120);
+
+/// A record; one a line.
+#[derive(Serialize, Deserialize)]
+struct Record {
+    partition: i32,
+    key: Option<String>,
+    value: String,
+    /// Hexadecimal, by name.
+    headers: Vec<(String, String)>,
+}
+
+fn config(place: &Deployment) -> ClientConfig {
+    let mut config = ClientConfig::new();
+    config.set("bootstrap.servers", &place.brokers).set("group.id", "none").set("enable.idempotence", "true");
+    config
+}
+
+/// Writes the records of the place's log into `file`.
+pub(crate) fn save(place: &Deployment, file: &Path) {
+    let consumer: BaseConsumer = config(place).create().unwrap();
+    let mut lines = String::new();
+    for partition in 0..i32::try_from(PARTITIONS).unwrap() {
+        let (first, end) = consumer.fetch_watermarks(&place.topic, partition, WITHIN).unwrap();
+        let mut from = TopicPartitionList::new();
+        from.add_partition_offset(&place.topic, partition, Offset::Offset(first)).unwrap();
+        consumer.assign(&from).unwrap();
+        for _ in first..end {
+            let message = next(&consumer);
+            let headers = message.headers().into_iter().flat_map(|headers| headers.iter());
+            let record = Record {
+                partition,
+                key: message.key().map(|key| String::from_utf8(key.to_vec()).unwrap()),
+                value: String::from_utf8(message.payload().unwrap().to_vec()).unwrap(),
+                headers: headers
+                    .map(|header| (header.key.to_owned(), const_hex::encode(header.value.unwrap())))
+                    .collect(),
+            };
+            lines += &format!("{}\n", serde_json::to_string(&record).unwrap());
+        }
+    }
+    fs::write(file, lines).unwrap();
+}
+
+/// The next record. A poll also ends with what is none.
+fn next(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
+    let begun = Instant::now();
+    loop {
+        if let Some(message) = consumer.poll(WITHIN) {
+            return message.expect("the topic can be read");
+        }
+        assert!(begun.elapsed() < WITHIN, "the records are there");
+    }
+}
+
+/// Makes the place's topics, and appends the records of `file` to its log.
+pub(crate) async fn restore(place: &Deployment, file: &Path) {
+    let mut migrate = Process::start(&["migrate"], &without_database(place));
+    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    let producer: ThreadedProducer<DefaultProducerContext> = config(place).create().unwrap();
+    for line in fs::read_to_string(file).unwrap().lines() {
+        let record: Record = serde_json::from_str(line).unwrap();
+        let mut headers = OwnedHeaders::new();
+        for (key, value) in &record.headers {
+            headers = headers.insert(Header { key, value: Some(&const_hex::decode(value).unwrap()) });
+        }
+        let message = BaseRecord::to(&place.topic).partition(record.partition).payload(&record.value);
+        let message = message.headers(headers);
+        let message = match &record.key {
+            Some(key) => message.key(key),
+            None => message,
+        };
+        producer.send(message).map_err(|(fault, _)| fault).unwrap();
+    }
+    producer.flush(WITHIN).unwrap();
+}
+
+/// The database is there already.
+fn without_database(place: &Deployment) -> Vec<(String, String)> {
+    place.environment.iter().filter(|(name, _)| name != "USHER_POSTGRES__URL").cloned().collect()
+}

@@ -1,0 +1,248 @@
+//! A sale in every partition, behind a load balancer whose instances come and go. Its visitors send
+//! every kind of visitor command, and measure how long each takes, including retries.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
+
+use futures::future::join_all;
+use reqwest::Method;
+use serde_json::{Value, json};
+use tokio::task::JoinHandle;
+use usher_events::event::{Event, WriterClaimed};
+use usher_events::ids::OpeningId;
+use usher_log::partition::partition_of;
+use uuid::Uuid;
+
+use crate::support::crowd::{Acknowledged, Answer, Doors, LONG_LOBBY_S, Visitor};
+use crate::support::log;
+use crate::support::process::{Process, succeeds};
+use crate::support::roles::Roles;
+use crate::support::servers::Deployment;
+
+/// When waiting for a response or a purchase gives up.
+const PATIENCE: Duration = Duration::from_secs(120);
+/// The pause between a visitor's steps.
+const THINK_TIME: Duration = Duration::from_millis(250);
+/// Visitors per opening at any time. With a capacity of one, somebody is always waiting.
+const VISITORS: usize = 2;
+const SEATS: usize = 1_000;
+
+/// One opening for each partition, in the partitions' order. They are not scheduled yet.
+pub(crate) fn opening_per_partition(roles: &Roles, place: &Deployment, prefix: &str) -> Vec<Doors> {
+    let partitions = place.partitions();
+    let in_partition = |partition| {
+        let mut names = (0..u32::MAX).map(|n| format!("{prefix}-{n}"));
+        names.find(|name| partition_of(&OpeningId::new(name).unwrap(), partitions) == partition).unwrap()
+    };
+    (0..partitions).map(|partition| roles.doors(&in_partition(partition))).collect()
+}
+
+/// Fills a lobby in each partition with `size` visitors, one append each. Returns each lobby's last visitor.
+pub(crate) async fn fill_lobbies(roles: &Roles, place: &Deployment, size: usize) -> Vec<(Doors, Visitor)> {
+    let fill = async |doors: Doors| {
+        doors.schedule_in(LONG_LOBBY_S, 1, 1).await;
+        let mut visitors: Vec<Visitor> = (0..size).map(|_| Visitor::new()).collect();
+        for visitor in &visitors {
+            assert!(matches!(visitor.join(&doors).await.status, 200 | 201));
+        }
+        (doors, visitors.pop().unwrap())
+    };
+    join_all(opening_per_partition(roles, place, "lobby").into_iter().map(fill)).await
+}
+
+/// The newest takeover of each partition.
+pub(crate) async fn owners(roles: &Roles, place: &Deployment) -> Vec<WriterClaimed> {
+    let partitions = log::read_all(&roles.log, place.partitions()).await;
+    let newest = |records| {
+        let mut events = log::valid_events(std::slice::from_ref(records)).into_iter();
+        match events.rfind(|event| matches!(event, Event::WriterClaimed(_))) {
+            Some(Event::WriterClaimed(takeover)) => takeover,
+            _ => panic!("a partition never had an owner"),
+        }
+    };
+    partitions.iter().map(newest).collect()
+}
+
+/// What the visitors experienced.
+#[derive(Default)]
+pub(crate) struct Outcome {
+    /// By partition.
+    acknowledged: BTreeMap<usize, Vec<Acknowledged>>,
+    receipts: Vec<String>,
+    /// The longest time from a command's first attempt to its definite response, and the command.
+    pub(crate) slowest: (Duration, String),
+    /// Attempts that had to be repeated, by cause.
+    pub(crate) retries: BTreeMap<String, u64>,
+}
+
+#[derive(Default)]
+struct Shared {
+    /// The URLs of the instances that the load balancer uses.
+    instances: Mutex<Vec<String>>,
+    outcome: Mutex<Outcome>,
+    is_ending: AtomicBool,
+}
+
+/// A sale that runs until [`Sale::end`].
+pub(crate) struct Sale {
+    shared: Arc<Shared>,
+    /// Each buyer's task, with its number of bookings.
+    buyers: Vec<(JoinHandle<()>, Arc<AtomicUsize>)>,
+}
+
+impl Sale {
+    /// Schedules the openings and starts selling through `roles.commands`.
+    pub(crate) async fn start(roles: &Roles, place: &Deployment) -> Self {
+        let mut sale = Self { shared: Arc::default(), buyers: Vec::new() };
+        sale.route_to(&roles.commands);
+        for (partition, doors) in opening_per_partition(roles, place, "sale").into_iter().enumerate() {
+            doors.schedule_in(0, SEATS, 1).await;
+            for first_seat in 0..VISITORS {
+                let buyer = Buyer { partition, doors: doors.clone(), shared: Arc::clone(&sale.shared) };
+                let bookings = Arc::new(AtomicUsize::new(0));
+                sale.buyers.push((tokio::spawn(buyer.run(first_seat, Arc::clone(&bookings))), bookings));
+            }
+        }
+        sale
+    }
+
+    /// From now on, requests go to these instances.
+    pub(crate) fn route_to<'a>(&self, instances: impl IntoIterator<Item = &'a Process>) {
+        *self.shared.instances.lock().unwrap() = instances.into_iter().map(Process::url).collect();
+    }
+
+    /// Waits until every buyer has booked `more` times. Each purchase shifts a buyer's requests by one
+    /// instance, so `n` whole purchases send every kind of command to `n` instances.
+    pub(crate) async fn sell(&self, more: usize) {
+        let begun = Instant::now();
+        let before: Vec<_> =
+            self.buyers.iter().map(|(_, bookings)| bookings.load(Ordering::Relaxed)).collect();
+        for ((task, bookings), before) in self.buyers.iter().zip(before) {
+            while bookings.load(Ordering::Relaxed) < before + more {
+                assert!(!task.is_finished(), "a visitor failed");
+                assert!(begun.elapsed() < PATIENCE, "the sale has stalled");
+                tokio::time::sleep(Duration::from_millis(50)).await;
+            }
+        }
+    }
+
+    /// Lets the visitors finish. Nothing acknowledged may be lost, nobody may have missed a turn, and the
+    /// audit must accept the log and every receipt.
+    pub(crate) async fn end(self, roles: &Roles, place: &Deployment) -> Outcome {
+        self.shared.is_ending.store(true, Ordering::Relaxed);
+        for (task, _) in self.buyers {
+            task.await.expect("every visitor books");
+        }
+        let outcome = std::mem::take(&mut *self.shared.outcome.lock().unwrap());
+        for (partition, records) in
+            log::read_all(&roles.log, place.partitions()).await.into_iter().enumerate()
+        {
+            let events = log::valid_events(&[records]);
+            log::check(&events, &outcome.acknowledged[&partition]);
+            let missed = events.iter().find(|event| matches!(event, Event::AdmissionsExpired(_)));
+            assert!(missed.is_none(), "somebody missed a turn: {missed:?}");
+        }
+        let receipts = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&receipts, outcome.receipts.join("\n")).unwrap();
+        let audit = ["audit", "check", "--log", "kafka", "--receipts", receipts.path().to_str().unwrap()];
+        succeeds(&audit, &place.environment).await;
+        println!(
+            "{} purchases; slowest command {:.2?}; retries {:?}",
+            outcome.receipts.len(),
+            outcome.slowest,
+            outcome.retries
+        );
+        outcome
+    }
+}
+
+/// Plays one visitor after the other in one opening.
+struct Buyer {
+    partition: usize,
+    doors: Doors,
+    shared: Arc<Shared>,
+}
+
+impl Buyer {
+    async fn run(self, first_seat: usize, bookings: Arc<AtomicUsize>) {
+        for (purchase, seat) in (first_seat..SEATS).step_by(VISITORS).enumerate() {
+            if self.shared.is_ending.load(Ordering::Relaxed) {
+                return;
+            }
+            self.buy(purchase + first_seat, format!("S{seat}")).await;
+            bookings.fetch_add(1, Ordering::Relaxed);
+        }
+    }
+
+    /// The steps go to consecutive instances, starting with number `first`.
+    async fn buy(&self, first: usize, seat: String) {
+        let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
+        let send = async |step: usize, method: Method, path: &str, body: Value| {
+            self.send(first + step, method, path, &visitor, body).await.body
+        };
+        let note = |what| {
+            self.shared.outcome.lock().unwrap().acknowledged.entry(self.partition).or_default().push(what)
+        };
+        let ticket = format!("/tickets/{}", visitor.ticket);
+        send(0, Method::PUT, &ticket, json!({})).await;
+        note(Acknowledged::Joined(visitor.ticket));
+        loop {
+            send(1, Method::POST, &format!("{ticket}/presence"), json!({})).await;
+            let heard = send(2, Method::POST, &format!("{ticket}/presence?quiet=true"), json!({})).await;
+            if heard["state"] == "admitted" {
+                break;
+            }
+            assert!(heard["state"] == "waiting" || heard["state"] == "lobby", "{heard}");
+            tokio::time::sleep(THINK_TIME).await;
+        }
+        let receipt = send(3, Method::POST, &format!("{ticket}/receipt"), json!({})).await;
+        self.shared.outcome.lock().unwrap().receipts.push(receipt["receipt"].as_str().unwrap().to_owned());
+        send(4, Method::PUT, &format!("{ticket}/entry"), json!({})).await;
+        send(5, Method::PUT, &format!("/holds/{hold}"), json!({"showing": "evening", "seats": [seat]})).await;
+        note(Acknowledged::Held { hold, seat: seat.clone() });
+        tokio::time::sleep(THINK_TIME).await;
+        let payment = json!({"hold": hold, "payment_reference": "none"});
+        send(6, Method::PUT, &format!("/bookings/{booking}"), payment).await;
+        note(Acknowledged::Booked { booking, seat });
+    }
+
+    /// Sends a command that must succeed. Like a page, it retries after a 503 or a lost response, and
+    /// honours `Retry-After`.
+    async fn send(
+        &self,
+        instance: usize,
+        method: Method,
+        path: &str,
+        visitor: &Visitor,
+        body: Value,
+    ) -> Answer {
+        let (begun, mut attempts) = (Instant::now(), Vec::new());
+        loop {
+            let instances = self.shared.instances.lock().unwrap().clone();
+            let base = &instances[(instance + attempts.len()) % instances.len()];
+            let response =
+                self.doors.once(base, method.clone(), path, &visitor.secret, Some(body.clone())).await;
+            let command = format!("{method} {}{path} at {base}, after {attempts:?}", self.doors.opening);
+            let (cause, retry_after) = match response {
+                Some(response) if response.status == 503 => {
+                    (response.body["type"].to_string(), response.retry_after)
+                }
+                None => ("no response".to_owned(), None),
+                Some(response) => {
+                    assert!(matches!(response.status, 200 | 201), "{command}: {response:?}");
+                    let slowest = &mut self.shared.outcome.lock().unwrap().slowest;
+                    if begun.elapsed() > slowest.0 {
+                        *slowest = (begun.elapsed(), format!("{command}, until {}", jiff::Timestamp::now()));
+                    }
+                    return response;
+                }
+            };
+            assert!(begun.elapsed() < PATIENCE, "{command}: {cause}");
+            *self.shared.outcome.lock().unwrap().retries.entry(cause.clone()).or_default() += 1;
+            attempts.push(cause);
+            tokio::time::sleep(retry_after.map_or(THINK_TIME, Duration::from_secs)).await;
+        }
+    }
+}
