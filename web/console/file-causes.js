@@ -1,6 +1,6 @@
 // @ts-check
 // Why a hall's or a price table's file was rejected, in the console's language. The causes are defined in
-// crates/import/src/cause.rs.
+// tools/import/src/cause.rs.
 
 import { say } from "./say.js";
 

@@ -18,7 +18,7 @@ export const UNCACHEABLE = ["heartbeat", "ticket", "proof", "receipt"];
 export const intervals = {
   /** query/src/status/polling.rs @param {number} crowd */
   statusMs: (crowd, withinMs = 50_000) => Math.min(2_000 + Math.floor(crowd / 10), withinMs * 0.8),
-  /** query/src/tickets.rs @param {number} ahead */
+  /** query/src/queue/tickets.rs @param {number} ahead */
   ticketMs: (ahead) => Math.min(2_000 + 20 * ahead, 300_000),
   /** command/src/presence/pace.rs, which takes up to an eighth off. @param {number} ahead */
   heartbeatS: (ahead) => Math.min(10 + Math.floor(ahead / 500), 200),
