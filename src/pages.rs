@@ -1,6 +1,7 @@
 //! The pages of `web/`, compiled in: no build step, nothing from elsewhere.
 
 mod bundle;
+mod urls;
 
 use std::borrow::Cow;
 use std::sync::{Arc, LazyLock};
@@ -18,6 +19,8 @@ use usher_config::Pages;
 use usher_http::compressed::Compressed;
 use usher_http::etag;
 use usher_http::problem::Problem;
+
+use self::urls::Urls;
 
 /// Scripts and styles come from here alone, posters over HTTPS, nothing is inline, and
 /// nobody frames a page. The only scripts that a page names are its workers: for
@@ -59,20 +62,32 @@ static FOLDERS: [(&str, Dir<'_>); 7] = [
     ("waiting-room", include_dir!("$CARGO_MANIFEST_DIR/web/waiting-room")),
 ];
 
+/// The embedded files as they are served. Names here and in the rest of this module are URLs, not source paths.
 static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
-    let embedded = |folder: &str, file: &'static include_dir::File<'_>| {
-        let name = file.path().to_str()?;
-        let kind = match name.rsplit('.').next()? {
+    let sources: Vec<_> = FOLDERS.iter().flat_map(|(folder, dir)| sources(folder, dir)).collect();
+    let urls = Urls::new(sources.iter().map(|(path, text)| (path.as_str(), *text)));
+    let served = |path: &str, text: &'static str| {
+        let kind = match path.rsplit('.').next()? {
             "html" => HTML,
             "css" => STYLE,
             "js" => SCRIPT,
             "svg" => "image/svg+xml",
             _ => return None,
         };
-        Some(File::new(&format!("{folder}/{name}"), kind, file.contents_utf8()?))
+        let rewritten = urls.rewrite(path, text);
+        let body = if rewritten == text { Cow::Borrowed(text) } else { Cow::Owned(rewritten) };
+        Some(File::new(&urls::served_name(path, text), kind, body))
     };
-    FOLDERS.iter().flat_map(|(folder, dir)| dir.files().filter_map(|file| embedded(folder, file))).collect()
+    sources.iter().filter_map(|(path, text)| served(path, text)).collect()
 });
+
+/// The text files in `dir` and its subfolders, each with its path relative to `web/`.
+fn sources(folder: &str, dir: &'static Dir<'static>) -> Vec<(String, &'static str)> {
+    let files = dir
+        .files()
+        .filter_map(|file| Some((format!("{folder}/{}", file.path().to_str()?), file.contents_utf8()?)));
+    files.chain(dir.dirs().flat_map(|subfolder| sources(folder, subfolder))).collect()
+}
 
 /// The scripts that visitors' pages start with or import on demand.
 const ENTRIES: [&str; 3] = ["openings/openings.js", "waiting-room/waiting-room.js", "seats/saved-tickets.js"];
@@ -341,13 +356,19 @@ mod tests {
     }
 
     #[test]
-    fn every_file_of_the_pages_is_served() {
+    fn every_file_of_the_pages_is_served_at_a_url_of_its_own() {
         let list = |dir| std::fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path());
         let web = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("web");
-        for folder in list(web.clone()).filter(|path| path.is_dir() && !path.ends_with("tests")) {
-            for path in list(folder) {
-                let name = path.strip_prefix(&web).unwrap().to_str().unwrap();
-                assert!(name.contains("/.") || File::find(name).is_some(), "{name} is not embedded");
+        let mut pending: Vec<_> =
+            list(web.clone()).filter(|path| path.is_dir() && !path.ends_with("tests")).collect();
+        while let Some(path) = pending.pop() {
+            let source = path.strip_prefix(&web).unwrap().to_str().unwrap();
+            if path.is_dir() {
+                pending.extend(list(path));
+            } else if !source.contains("/.") {
+                let name = urls::served_name(source, &std::fs::read_to_string(&path).unwrap());
+                let files = FILES.iter().filter(|file| file.name == name).count();
+                assert_eq!(files, 1, "exactly one file must be served as {name}, the URL of {source}");
             }
         }
     }

@@ -2,12 +2,12 @@
 // The console's start: language, theme and signing in. Everything that it does afterwards
 // is a call of the public API.
 
-import { Desk, Refused, explained } from "./desk.js";
-import { byId, field, form, html } from "./markup.js";
-import { notice } from "./notices.js";
-import { doorShift, theme } from "./remembered.js";
-import { say } from "./say.js";
-import { Shell } from "./shell.js";
+import { Desk, Refused, explained } from "./shell/api-client.js";
+import { byId, field, form, html } from "./widgets/markup.js";
+import { notice } from "./shell/notices.js";
+import { doorShift, theme } from "./shell/saved-settings.js";
+import { say } from "./localization/localization.js";
+import { Shell } from "./shell/shell.js";
 import { languageButtons } from "../shared/language.js";
 
 const root = document.documentElement;

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { alarmOf } from "../console/alarms.js";
+import { alarmOf } from "../console/monitoring/alarms.js";
 
 const NOW = Date.parse("2026-03-01T11:00:00Z");
 const ago = (seconds) => new Date(NOW - seconds * 1_000).toISOString();

@@ -2,14 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { priceOf } from "../console/amounts.js";
-import { cameTwice, seatsIn } from "../console/arrivals.js";
-import { blank, completed, warnings } from "../console/draft.js";
-import { faresOf, overridden, priceListOf } from "../console/fares.js";
-import { inKorean } from "../console/problems.js";
-import { byPosition } from "../console/seat-order.js";
-import { typeFault, typedTypes } from "../console/ticket-types.js";
-import { byVenue } from "../console/venue-groups.js";
+import { priceOf } from "../console/prices/amounts.js";
+import { cameTwice, seatsIn } from "../console/door/arrivals.js";
+import { blank, completed, warnings } from "../console/new-opening/draft.js";
+import { faresOf, overridden, priceListOf } from "../console/prices/fares.js";
+import { inKorean } from "../console/localization/problems.js";
+import { byPosition } from "../console/door/seat-order.js";
+import { typeFault, typedTypes } from "../console/prices/ticket-types.js";
+import { byVenue } from "../console/report/venue-groups.js";
 
 const won = (amount) => ({ amount, currency: "KRW" });
 

@@ -3,12 +3,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fitted } from "../console/chart.js";
-import { blank, bodyOf } from "../console/draft.js";
-import { duplicatesIn } from "../console/external-ids.js";
-import { paceOf } from "../console/pace.js";
-import { phaseFaults, phasesOf, typedPhases } from "../console/phases.js";
-import { policyFaults, policyPatch } from "../console/policy.js";
+import { fitted } from "../console/widgets/chart.js";
+import { blank, bodyOf } from "../console/new-opening/draft.js";
+import { duplicatesIn } from "../console/showings/external-ids.js";
+import { paceOf } from "../console/monitoring/pace.js";
+import { phaseFaults, phasesOf, typedPhases } from "../console/rules/phases.js";
+import { policyFaults, policyPatch } from "../console/rules/policy.js";
 
 const MINUTE_MS = 60_000;
 const OPENS = Date.parse("2026-03-01T11:00:00Z");

@@ -10,7 +10,7 @@ import { after, before, test } from "node:test";
 import { books, keyOf, known, says, signedIn } from "./console.mjs";
 import { toStep } from "./office.mjs";
 import { BINARY, DESKTOP, KEY, MERCHANT_KEY, Service, done, launch, looksWell, visitor } from "./service.mjs";
-import { beaconAfter } from "../console/beacon.js";
+import { beaconAfter } from "../console/rules/beacon.js";
 
 const dir = mkdtempSync(join(tmpdir(), "usher-extract-"));
 const [BACKUP, EXTRACT] = ["backup.usher", "extract.usher"];

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { rebuild } from "../console/draft-layout.js";
-import { blankLayout, planOf } from "../console/hall-layout.js";
+import { rebuild } from "../console/new-opening/draft-layout.js";
+import { blankLayout, planOf } from "../console/plans/hall-layout.js";
 
 const layout = ({ kinds, ...typed }) => {
   const blank = blankLayout("Hall");

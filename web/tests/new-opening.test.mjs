@@ -6,7 +6,7 @@ import { agree, goTo, hallsWithTypes, known, says, signIn, signedIn } from "./co
 import { twoHalls } from "./halls.mjs";
 import { drop, toStep, utf16 } from "./office.mjs";
 import { DESKTOP, KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
-import { instants } from "../console/venue-time.js";
+import { instants } from "../console/localization/venue-time.js";
 
 let [service, browser] = [];
 before(async () => {

@@ -1,4 +1,4 @@
-//! Every reason to reject a file. The console translates them in `web/console/file-causes.js`.
+//! Every reason to reject a file. The console translates them in `web/console/plans/file-causes.js`.
 
 use serde::Serialize;
 

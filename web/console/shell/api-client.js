@@ -1,0 +1,99 @@
+// @ts-check
+// @served-as desk.js
+// The requests of staff. The key is never in a URL, and never on the page.
+
+import { inKorean } from "../localization/problems.js";
+import { say } from "../localization/localization.js";
+import { uuid } from "../../shared/digest.js";
+import { within } from "../../shared/session.js";
+
+const TIMEOUT_MS = 15_000;
+/** The list of a stadium is long. */
+const FILE_TIMEOUT_MS = 120_000;
+/** As long as usher works on an extract. */
+const LARGE_FILE_TIMEOUT_MS = 3_600_000;
+const TRIES = 3;
+
+/** An answer that is no success; `status` 0 when nobody answered. */
+export class Refused extends Error {
+  /** @param {number} status @param {Record<string, any> | null} [document] */
+  constructor(status, document) {
+    super(document?.title ?? "no answer");
+    this.status = status;
+    this.document = document ?? {};
+  }
+}
+
+/** @param {Refused} refused */
+export function explained({ status, document }) {
+  if (status === 401 || document.type === "urn:usher:problem:forbidden") {
+    return say("This key is not known, or may not do this.", "알 수 없는 키이거나 권한이 없습니다.");
+  }
+  const cause = [document.title, document.detail].filter(Boolean).join(": ");
+  if (status === 0 || status >= 500) return say(`The service does not answer. ${cause}`.trim(), "서비스가 응답하지 않습니다.");
+  return say(cause || `HTTP ${status}`, inKorean(document));
+}
+
+/** For `catch`, where the rest goes on without an answer. @param {unknown} fault */
+export function without(fault) {
+  if (fault instanceof Refused) return null;
+  throw fault;
+}
+
+const lost = () => { throw new Refused(0); };
+
+export class Desk {
+  #key;
+
+  /** @param {string} key */
+  constructor(key) {
+    this.#key = key.trim();
+  }
+
+  /** @param {string} url */
+  read(url) { return this.request("GET", url); }
+
+  /** A file, whole. @param {string} url @returns {Promise<Blob>} */
+  async file(url) { return (await this.#fetch("GET", url, undefined, within(FILE_TIMEOUT_MS))).blob().catch(lost); }
+
+  /** A file that usher makes on request. @param {string} url @returns {Promise<Blob>} */
+  async largeFile(url) { return (await this.stream(url, undefined, within(LARGE_FILE_TIMEOUT_MS))).blob().catch(lost); }
+
+  /** A command with an id of its own: sent again, it has no second effect.
+   * @param {string} method @param {string} url @param {unknown} [body] */
+  async command(method, url, body) {
+    const id = uuid();
+    for (let turn = 1; ; turn++) {
+      try {
+        return await this.request(method, url, body, { id });
+      } catch (refused) {
+        const passing = refused instanceof Refused && [0, 503].includes(refused.status);
+        if (!passing || turn === TRIES) throw refused;
+        await new Promise((done) => setTimeout(done, turn * 1_000));
+      }
+    }
+  }
+
+  /** One try.
+   * @param {string} method @param {string} url @param {unknown} [body] @param {{id?: string, timeoutMs?: number}} [how]
+   * @returns {Promise<any>} */
+  async request(method, url, body, { id, timeoutMs = TIMEOUT_MS } = {}) {
+    return (await this.#fetch(method, url, body, within(timeoutMs), id)).json().catch(lost);
+  }
+
+  /** An answer that is read while it comes. @param {string} url @param {unknown} body @param {AbortSignal} signal */
+  stream(url, body, signal) { return this.#fetch("POST", url, body, signal); }
+
+  /** @param {string} method @param {string} url @param {unknown} body @param {AbortSignal} signal @param {string} [id] */
+  async #fetch(method, url, body, signal, id) {
+    /** @type {Record<string, string>} */
+    const headers = { authorization: `Bearer ${this.#key}` };
+    /** @type {RequestInit} */
+    const options = { method, headers, signal, cache: "no-store", credentials: "omit" };
+    if (id) headers["idempotency-key"] = id;
+    if (body !== undefined) [headers["content-type"], options.body] = ["application/json", JSON.stringify(body)];
+    const answer = await fetch(url, options).catch(lost);
+    if (!answer.ok) throw new Refused(answer.status, await answer.json().catch(() => null));
+    return answer;
+  }
+}

@@ -1,0 +1,99 @@
+// @ts-check
+// Fields that show what is so now until somebody types into them. Only what
+// was typed is sent, so that nobody undoes what a colleague changed meanwhile.
+
+import { externalIdLabel } from "../showings/external-ids.js";
+import { field, html } from "./markup.js";
+import { say } from "../localization/localization.js";
+import { instants, wallClock } from "../localization/venue-time.js";
+
+/** What each field showed last, as JSON. @type {WeakMap<HTMLInputElement, string>} */
+const shown = new WeakMap();
+
+/**
+ * A field's value as the service takes it; an empty one is null. Its `data-unit` says how many
+ * seconds a number is, `data-values` what off and on are called, `data-zone` whose clock it shows.
+ * With `data-list`, it is a list of the names between its commas.
+ * @param {HTMLInputElement} input @returns {any}
+ */
+export function read({ type, checked, value, dataset: { unit = "1", values, zone = "UTC", list } }) {
+  if (list !== undefined) return [...new Set(value.split(",").map((name) => name.trim()).filter(Boolean))];
+  if (type === "checkbox") return values?.split(" ")[Number(checked)] ?? checked;
+  if (value.trim() === "") return null;
+  if (type === "number") return Math.round(Number(value) * Number(unit));
+  if (type === "datetime-local") return instants(value, zone).map((ms) => new Date(ms).toISOString())[0] ?? null;
+  return value.trim();
+}
+
+/** @param {HTMLInputElement} input @param {any} value */
+function write(input, value) {
+  const { type, dataset: { unit = "1", values, zone = "UTC" } } = input;
+  if (type === "checkbox") input.checked = value === (values?.split(" ")[1] ?? true);
+  else if (value === null || value === undefined) input.value = "";
+  else if (type === "number") input.value = String(Number((value / Number(unit)).toFixed(4)));
+  else if (type === "datetime-local") input.value = wallClock(Date.parse(value), zone) + new Date(value).toISOString().slice(16, 19);
+  else input.value = Array.isArray(value) ? value.join(", ") : value;
+}
+
+const isTouched = (/** @type {HTMLInputElement} */ input) => shown.has(input) && JSON.stringify(read(input)) !== shown.get(input);
+
+/** Shows the newest `values` in the fields of their names; what was typed stays.
+ * @param {Element} form @param {Record<string, unknown>} values */
+export function show(form, values) {
+  for (const input of form.querySelectorAll("input")) {
+    if (!(input.name in values)) continue;
+    const [touched, another] = [isTouched(input), /** @type {HTMLInputElement} */ (input.cloneNode())];
+    write(another, values[input.name]);
+    shown.set(input, JSON.stringify(read(another)));
+    if (!touched && isTouched(input)) write(input, values[input.name]);
+  }
+}
+
+/** What was typed, by name. @param {Element} form @returns {Record<string, any>} */
+export const changes = (form) =>
+  Object.fromEntries([...form.querySelectorAll("input")].filter(isTouched).map((input) => [input.name, read(input)]));
+
+/** A time by the venue's clock, or by this device's where no showing names a zone.
+ * @param {string} label @param {string} name @param {string | null | undefined} venue */
+export function timeField(label, name, venue, required = true) {
+  const zone = venue ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const note = html("small");
+  const input = html("input", { name, type: "datetime-local", step: 1, required, "data-zone": zone });
+  input.addEventListener("input", () => {
+    const count = input.value ? instants(input.value, zone).length : 1;
+    input.setCustomValidity(count === 0 ? say("The clock skips this time.", "시계가 바뀌어 없는 시각입니다.") : "");
+    note.textContent = count > 1 ? say("The clock shows this twice; the first is meant.", "두 번 있는 시각입니다. 앞의 것으로 정합니다.")
+      : input.validationMessage;
+  });
+  const made = field(`${label} (${zone})`, input);
+  made.append(note);
+  return made;
+}
+
+/** Where a showing takes place, and what the venue calls it. */
+export const venueFields = () => [
+  field(say("Venue (optional)", "장소 (선택)"), html("input", { name: "venue", maxlength: 200 })),
+  field(say("City or region (optional)", "지역 (선택)"), html("input", { name: "region", maxlength: 200 })),
+  field(externalIdLabel(), html("input", { name: "external_id", maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
+];
+
+/** A field for the title, and one for each language that has its own.
+ * @param {{title: string, titles?: Record<string, string>}} thing */
+export const titleFields = (thing) => Object.keys(titlesOf(thing)).map((name) => field(
+  say("Title", "제목") + name.replace(/^titles?\.?/, "").replace(/.+/, " ($&)"), html("input", { name, required: true, maxlength: 200 }), "wide"));
+
+/** What those fields show. @param {{title: string, titles?: Record<string, string>}} thing */
+export const titlesOf = ({ title, titles = {} }) =>
+  ({ title, ...Object.fromEntries(Object.entries(titles).map(([tag, text]) => [`titles.${tag}`, text])) });
+
+/** What was typed as a patch, in which `titles` go whole.
+ * @param {Element} form @param {{titles?: Record<string, string>}} thing */
+export function patchOf(form, { titles }) {
+  /** @type {Record<string, any>} */
+  const patch = {};
+  for (const [name, value] of Object.entries(changes(form))) {
+    const [part, tag] = name.split(".");
+    patch[part] = tag ? { ...titles, ...patch.titles, [tag]: value } : value;
+  }
+  return patch;
+}
