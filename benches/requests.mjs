@@ -9,7 +9,7 @@
 // instance. `USHER_BENCH_PATHS=1` lists the requests.
 //
 // Requests a second come from the page's scheduling code, run for a sample of a crowd that joins in the minute before
-// the draw (web/tests/simulated-crowd.mjs).
+// the draw (web/tests/waiting-room/simulated-crowd.mjs).
 
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
@@ -18,7 +18,7 @@ import { appendFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import { text } from "node:stream/consumers";
 import { DESKTOP, Service, done, launch, scene, visitor } from "../web/tests/service.mjs";
-import { SimulatedCrowd, UNCACHEABLE, intervals } from "../web/tests/simulated-crowd.mjs";
+import { SimulatedCrowd, UNCACHEABLE, intervals } from "../web/tests/waiting-room/simulated-crowd.mjs";
 
 const QUEUE = 1_000_000;
 const PEAK_TARGET = 20_000;

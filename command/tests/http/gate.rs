@@ -1,4 +1,4 @@
-//! The gate on an instance that does not own its opening. `web/tests/gate.mjs` covers the rest.
+//! The gate on an instance that does not own its opening. `web/tests/gate/acceptance.mjs` covers the rest.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;

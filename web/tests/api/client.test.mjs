@@ -1,0 +1,68 @@
+// The typed client, installed in a project of its own, against a real usher.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { promisify } from "node:util";
+import { Validator } from "@seriousme/openapi-schema-validator";
+import { Service } from "../service.mjs";
+
+const run = promisify(execFile);
+const ROOT = new URL("../../..", import.meta.url).pathname;
+
+let service;
+let project;
+before(async () => {
+  service = await Service.start();
+  project = await mkdtemp(join(tmpdir(), "usher-client-"));
+});
+after(async () => {
+  await service.stop();
+  await rm(project, { recursive: true });
+});
+
+test("what usher says of itself is valid, each operation has a name of its own, and the client's types are of today", async () => {
+  const document = await (await fetch(`${service.base}/openapi.json`)).json();
+  const { valid, errors } = await new Validator().validate(document);
+  assert.ok(valid, JSON.stringify(errors));
+  const names = Object.values(document.paths).flatMap((path) => Object.values(path).map(({ operationId }) => operationId)).filter(Boolean);
+  assert.deepEqual(names.filter((name, at) => names.indexOf(name) !== at), []);
+  assert.equal(document.info.license.identifier, "Apache-2.0");
+  await run(join(ROOT, "client/generate"), [service.base, "--check"]);
+});
+
+test("a frontend gets somebody a seat with the client, and its mistakes are found before it runs", async () => {
+  const opening = await service.schedule({ opensInS: 1 });
+  const file = (name, text) => writeFile(join(project, name), text);
+  await file("package.json", JSON.stringify({ type: "module" }));
+  await run("npm", ["install", "--silent", "--no-audit", "--no-fund", ROOT], { cwd: project });
+  const program = (seats) => `
+    import { createClient, newSecret, ticketOf } from "usher-client";
+    const opening = ${JSON.stringify(opening)};
+    const credential = newSecret();
+    const usher = createClient({ baseUrl: ${JSON.stringify(service.base)}, credential });
+    const ticket = await ticketOf(credential);
+    const visitor = { params: { path: { opening, ticket } }, body: {} };
+    await usher.PUT("/v1/openings/{opening}/tickets/{ticket}", visitor);
+    for (;;) {
+      const entered = await usher.PUT("/v1/openings/{opening}/tickets/{ticket}/entry", visitor);
+      if (entered.data) break;
+      await new Promise((done) => setTimeout(done, 50));
+    }
+    const held = await usher.PUT("/v1/openings/{opening}/holds/{hold}", {
+      params: { path: { opening, hold: crypto.randomUUID() } },
+      body: { showing: "evening", seats: ${seats} },
+    });
+    console.log(held.data?.seats.join());`;
+  await file("good.ts", program('["G7"]'));
+  await file("wrong.ts", program('"G7"'));
+  const check = (name) => run(join(ROOT, "node_modules/.bin/tsc"), ["--noEmit", "--strict", "--skipLibCheck", "--target", "es2022", "--module", "nodenext", name], { cwd: project });
+  await check("good.ts");
+  await assert.rejects(check("wrong.ts"), ({ stdout }) => /'string' is not assignable/.test(stdout));
+  await file("good.js", program('["G7"]'));
+  const { stdout } = await run(process.execPath, ["good.js"], { cwd: project });
+  assert.equal(stdout.trim(), "G7");
+});

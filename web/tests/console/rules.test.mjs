@@ -1,0 +1,80 @@
+// @ts-check
+// The console's calculations, without a browser: dependent rules, phases, duplicate showings and the forecast.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fitted } from "../../console/widgets/chart.js";
+import { blank, bodyOf } from "../../console/new-opening/draft.js";
+import { duplicatesIn } from "../../console/showings/external-ids.js";
+import { paceOf } from "../../console/monitoring/pace.js";
+import { phaseFaults, phasesOf, typedPhases } from "../../console/rules/phases.js";
+import { policyFaults, policyPatch } from "../../console/rules/policy.js";
+
+const MINUTE_MS = 60_000;
+const OPENS = Date.parse("2026-03-01T11:00:00Z");
+const iso = (/** @type {number} */ minutes) => new Date(OPENS + minutes * MINUTE_MS).toISOString();
+
+test("turning a rule off turns off the rules that need it, and no others", () => {
+  const current = { ...blank("key", "UTC", false).policy, join: "claim", groups: ["fans"] };
+  assert.deepEqual(policyPatch(current, { capacity: 7, groups: ["fans"] }), { capacity: 7 });
+  assert.deepEqual(policyPatch(current, { join: "anyone" }), { join: "anyone", groups: [] });
+  assert.deepEqual(policyPatch(current, { max_per_source: null }), { max_per_source: null, max_per_source_after_draw: null });
+  assert.deepEqual(policyPatch(current, { only_while_seats_last: false, return_within_s: 60 }),
+    { only_while_seats_last: false, return_within_s: null, waitlist_enter_within_s: null });
+  assert.deepEqual([100, 101].map((limit) => policyFaults({ ...current, max_per_source: limit }).length), [0, 1]);
+
+  const time = { local: "2026-03-01T20:00" };
+  const draft = { ...blank("key", "UTC", false), opens: time, closes: time, policy: { ...current, join: "anyone" } };
+  assert.deepEqual(Object.entries(bodyOf(draft).policy).find(([name]) => name === "groups"), ["groups", []]);
+});
+
+test("phases keep their exact times, are sent in order, and name their faults", () => {
+  const zone = "Europe/Berlin";
+  // Berlin's clocks show 02:30 at both.
+  const stored = ["2026-10-25T00:30:00.000Z", "2026-10-25T01:30:20.000Z"].map((at) => ({ starts_at: at, join: "claim", groups: ["fans"], max_seats: null }));
+  const [first, second] = typedPhases(stored, zone);
+  assert.deepEqual(phasesOf([second, first], zone), stored);
+  assert.deepEqual(phasesOf([{ ...second, starts: { local: "2026-10-25T12:00" }, join: "anyone" }], zone),
+    [{ starts_at: "2026-10-25T11:00:00.000Z", join: "anyone", groups: [], max_seats: null }]);
+
+  const at = (/** @type {string} */ local) => ({ ...first, starts: { local } });
+  const typed = [first, first, at(""), at("2026-01-01T10:00"), at("2027-01-01T10:00"), { ...second, maxSeats: 0 }];
+  assert.deepEqual(phaseFaults(typed, zone, OPENS, Date.parse("2026-12-01T00:00Z")), [
+    "2: another phase starts at the same time", "3: it needs a start time", "4: its start has passed",
+    "5: it must start before the sale ends", "6: the seat limit must be from 1 to 100",
+  ].map((text) => `Later phase ${text}`));
+});
+
+test("an external id is a duplicate within a draft or of another showing that is not cancelled", () => {
+  const showing = (/** @type {string} */ name, /** @type {string | null} */ id, cancelled = false) =>
+    ({ showing: name, title: name, starts_at: iso(0), external_id: id, cancelled });
+  const published = [{ opening: "gala", title: "Gala", showings: [showing("early", "x"), showing("off", "y", true), showing("plain", null)] }];
+  assert.deepEqual(duplicatesIn("new", [showing("a", "y"), showing("b", null), showing("c", null)], published), []);
+  assert.deepEqual(duplicatesIn("new", [showing("a", "z"), showing("b", "z")], published), ["Several of these showings have the id z."]);
+  assert.match(duplicatesIn("new", [showing("early", "x")], published).join(), /x is already used in “Gala” \(gala\): early/);
+  assert.deepEqual(["early", "late"].map((name) => duplicatesIn("gala", [showing(name, "x")], published).length), [0, 1]);
+});
+
+test("a sell-out is forecast from bookings less cancellations, and not while cancellations offset them", () => {
+  /** The minutes until 1,000 seats are gone. @param {number[][]} counts Booked and cancelled, by minute */
+  function forecast(counts) {
+    const minutes = counts.map(([booked, cancelled], at) => ({ minute: iso(at), booked, cancelled }));
+    const [booked, now] = [counts.reduce((sum, [more, fewer]) => sum + more - fewer, 0), OPENS + counts.length * MINUTE_MS];
+    const { goneAt } = paceOf(minutes, { booked, free: 1_000 - booked, held: 0 }, { state: "open", opens_at: iso(0), closes_at: iso(30 * 1_440) }, now);
+    return goneAt && Math.round((goneAt - now) / MINUTE_MS);
+  }
+  const times = (/** @type {number} */ length, /** @type {number[]} */ counts) => Array.from({ length }, () => counts);
+  assert.equal(forecast(times(4, [100, 0])), 6);
+  assert.equal(forecast(times(4, [100, 20])), 9);
+  assert.equal(forecast([[500, 0], ...times(10, [10, 0])]), 40, "the first rush is over");
+  assert.equal(forecast([...times(4, [150, 0]), ...times(2, [100, 98])]), null);
+  assert.equal(forecast([[500, 0], ...times(8, [100, 99]), ...times(2, [1, 0])]), null);
+});
+
+test("a chart spans its own points, and a distant forecast takes at most half of it", () => {
+  const points = [[1_000, 0], [1_100, 40]];
+  assert.deepEqual(fitted(points), { past: [[0, 0], [100, 40]], ahead: [] });
+  assert.deepEqual(fitted(points, [1_125, 50]), { past: [[0, 0], [80, 40]], ahead: [[80, 40], [100, 50]] });
+  assert.deepEqual(fitted(points, [11_100, 140]), { past: [[0, 0], [50, 40]], ahead: [[50, 40], [100, 41]] });
+  assert.deepEqual(fitted([[1_000, 5]]).past, [[0, 5]]);
+});

@@ -1,0 +1,178 @@
+// The shop of examples/shop beside a real usher, in a real browser.
+
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { joins, known } from "../console/console.mjs";
+import { twoHalls } from "../halls.mjs";
+import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "../service.mjs";
+import { Relay, kill, receiverAt, startShop, until } from "./shop-fixtures.mjs";
+
+const directory = mkdtempSync(join(tmpdir(), "usher-shop-"));
+const site = new Relay();
+let service;
+let browser;
+let shop;
+before(async () => {
+  await site.listen();
+  service = await Service.start({
+    USHER_PAGES__PAYMENT_URL: `${site.base}/pay?opening={opening}&hold={hold}&payment={payment}`,
+    USHER_PAGES__WAITLIST_URL: `${site.base}/waitlist?opening={opening}&ticket={ticket}`,
+    USHER_WEBHOOKS__RECEIVERS: receiverAt(site.base),
+  });
+  shop = await startShop(directory, service.base);
+  site.target = shop.base;
+  browser = await launch();
+});
+after(async () => {
+  await browser?.close();
+  await kill(shop);
+  await service?.stop();
+  site.close();
+  rmSync(directory, { recursive: true });
+});
+
+/** The opening's latest order, once it is in `state`. */
+const order = (opening, state) => until(async () => {
+  const orders = await (await fetch(`${shop.base}/orders`)).json();
+  const found = orders.findLast((each) => each.opening === opening);
+  assert.equal(found?.state, state);
+  return found;
+});
+
+/** Keeps a short hold alive while a slow browser gets to the shop: starts a
+ * payment that the page is not told of. The returned function ends it. */
+async function standInPayment(context, opening) {
+  let payment;
+  await context.route(/\/holds\/[^/?]+(\?|$)/, async (route) => {
+    const response = await route.fetch();
+    if (!payment) {
+      payment = `${opening}/holds/${new URL(response.url()).pathname.split("/").at(-1)}/payments/${randomUUID()}`;
+      await service.operate("PUT", payment, {}, MERCHANT_KEY);
+      // The hold still reaches its short deadline; only its extension is long.
+      await service.operate("PATCH", `${opening}/policy`, { hold_for_s: 300 });
+    }
+    await route.fulfill({ response, json: { ...(await response.json()), paying: false } });
+  });
+  return async () => {
+    await context.unrouteAll({ behavior: "ignoreErrors" });
+    await service.operate("DELETE", payment, undefined, MERCHANT_KEY);
+  };
+}
+
+/** A visitor who holds G7 and G8, and is at the shop to pay for them. */
+async function atTheShop(kind, policy = {}) {
+  const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant", ...policy }, halls: twoHalls() });
+  const context = await visitor(browser, kind);
+  const page = await open(context, `${service.base}/openings/${opening}`);
+  for (const next of ["turn", "inside"]) {
+    await page.click("#main-action");
+    await scene(page, next);
+  }
+  for (const id of ["G7", "G8"]) {
+    await page.locator(`[data-seat="${id}"][data-state="free"]`).click();
+  }
+  const endStandIn = policy.hold_for_s ? await standInPayment(context, opening) : null;
+  await page.click("#hold");
+  return { opening, context, page, endStandIn };
+}
+
+/** From usher's page to the shop's, with the seats and their price. */
+async function toThePayment(page) {
+  await page.click("#held a.main");
+  await page.waitForSelector("#cards:not([hidden])");
+}
+
+const booking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.match(/G7|G열 7/));
+
+test("from the lobby through the shop to a discounted booking by bank transfer, and back through a refund", async () => {
+  const { opening, context, page } = await atTheShop(DESKTOP, { max_payment_s: 86_400 });
+  await page.waitForSelector("#held a.main");
+  await looksWell(page, "shop-held");
+  await toThePayment(page);
+  assert.ok(!page.url().includes("pass="), "the pass does not stay in the address");
+  assert.match(await page.textContent("#seats"), /row G, seat 7.*row G, seat 8/s);
+  assert.match(await page.textContent("#sum"), /₩54,000/);
+  await page.fill("[name=code]", "fan10");
+  await page.click("#discount button");
+  await page.waitForSelector("#sum:text('₩48,600')");
+  await looksWell(page, "shop-payment");
+  await page.click("[value=transfer]");
+  await page.waitForSelector("#bank:not([hidden])");
+  await page.reload();
+  await page.click("[value=arrives]");
+  await scene(page, "done");
+  await booking(page);
+  const paid = await order(opening, "booked");
+
+  await service.operate("DELETE", `${opening}/bookings/${paid.booking}`, undefined, MERCHANT_KEY);
+  assert.equal((await order(opening, "paid back")).refunded, 48_600);
+  await done(context);
+});
+
+test("who comes back from a card that is declined has the seats still, and pays another way", async () => {
+  const { opening, context, page } = await atTheShop(PHONE);
+  await toThePayment(page);
+  const first = page.url();
+  await page.goto(`${service.base}/openings/${opening}`);
+  await page.click("#held a[id^=pay-]");
+  await page.waitForSelector("#cards:not([hidden])");
+  assert.equal(page.url(), first, "going back to the shop continues the same payment");
+  await page.click("[value=declined]");
+  await page.waitForFunction(() => document.getElementById("seat-notice")?.textContent.includes("승인되지"));
+  assert.ok(!page.url().includes("declined"), "a reload does not tell it again");
+  await page.waitForSelector("#held h2");
+  await looksWell(page, "shop-declined");
+  await toThePayment(page);
+  await page.click("[value=good]");
+  await booking(page);
+  await order(opening, "booked");
+  await done(context);
+});
+
+test("a bank that is slower than the hold's time leads to a booking", async () => {
+  const { opening, context, page, endStandIn } = await atTheShop(DESKTOP, { hold_for_s: 5, late_payment_grace_s: 0 });
+  await toThePayment(page);
+  await endStandIn();
+  await page.click("[value=slow]");
+  await page.waitForFunction(() => document.getElementById("headline")?.textContent === "We are checking your payment");
+  await booking(page);
+  const { seats } = await order(opening, "booked");
+  assert.deepEqual(seats, ["G7", "G8"]);
+  await done(context);
+});
+
+test("a visitor on the waitlist closes the page, and the shop tells them when a seat comes back", async () => {
+  const policy = { payment: "merchant", only_while_seats_last: true, waitlist_enter_within_s: 3_600, enter_within_s: 3_600 };
+  const opening = await service.schedule({ opensInS: 0, policy });
+  const [buyer, hold] = [await joins(service, opening), randomUUID()];
+  await known(service, opening, `/tickets/${buyer.ticket}`, ({ state }) => state === "admitted");
+  await buyer.asks("PUT", `tickets/${buyer.ticket}/entry`);
+  await buyer.asks("PUT", `holds/${hold}`, { showing: "evening", seats: ["G6", "G7", "G8"] });
+  const { booking } = await service.settle(opening, hold);
+
+  const context = await visitor(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
+  const page = await open(context, `${service.base}/openings/${opening}`);
+  await scene(page, "sold-out");
+  await page.click("[data-does=join]");
+  await page.waitForSelector("[data-does=waitlist]");
+  await looksWell(page, "waitlist-offer-phone");
+  await page.click("[data-does=waitlist]");
+  await page.fill("[name=email]", "kim@example.com");
+  assert.match(new URL(page.url()).search + new URL(page.url()).hash, /^\?opening=[\w-]+&ticket=[0-9a-f]{64}$/);
+  await looksWell(page, "waitlist-shop-phone");
+  await page.click("button");
+  await page.locator("#live", { hasText: "이 페이지를 닫아도 됩니다" }).waitFor({ state: "attached" });
+  await looksWell(page, "waitlisted-phone");
+  await page.close();
+
+  let printed = "";
+  shop.child.stdout.on("data", (text) => { printed += text; });
+  await service.operate("DELETE", `${opening}/bookings/${booking}`);
+  const link = await until(async () => /mail to kim@example.com: .* Open (\S+) /.exec(printed)[1]);
+  await scene(await open(context, link), "turn");
+  await done(context);
+});

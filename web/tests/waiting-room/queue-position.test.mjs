@@ -1,0 +1,125 @@
+// A place in line that nobody loses by a tap too many, and a position that is true.
+
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { after, before, test } from "node:test";
+import { DESKTOP, PHONE, Service, done, launch, open, scene, visitor, withoutLongTimers } from "../service.mjs";
+
+let service;
+let browser;
+before(async () => {
+  [service, browser] = [await Service.start(), await launch()];
+});
+after(async () => {
+  await browser.close();
+  await service.stop();
+});
+
+const at = (opening) => `${service.base}/openings/${opening}`;
+const isOpen = async (opening) => {
+  while ((await (await fetch(`${service.base}/v1/openings/${opening}`)).json()).state !== "open") await new Promise((done) => setTimeout(done, 50));
+};
+/** So many get in line before whoever comes next. */
+const crowd = async (opening, count) => {
+  for (let i = 0; i < count; i += 1) {
+    const joined = await fetch(`${service.base}/v1/openings/${opening}/tickets/${randomBytes(32).toString("hex")}`, { method: "PUT" });
+    assert.equal(joined.status, 201);
+  }
+};
+
+test("a reload shows the true position at once, however far the line has come", async () => {
+  const opening = await service.schedule({ opensInS: 1, policy: { capacity: 10, enter_within_s: 600 } });
+  await isOpen(opening);
+  await crowd(opening, 30);
+  const context = await visitor(browser, DESKTOP);
+  const page = await open(context, at(opening));
+  await page.click("#main-action");
+  await scene(page, "waiting");
+  assert.equal(await page.textContent("#figure"), "20");
+  await page.reload();
+  await scene(page, "waiting");
+  assert.equal(await page.textContent("#figure"), "20");
+  await done(context);
+});
+
+test("a double tap enters, and neither leaves nor picks another showing", async () => {
+  const opening = await service.schedule({ opensInS: 1 });
+  await isOpen(opening);
+  const context = await visitor(browser, { ...PHONE, locale: "en-US" });
+  const page = await open(context, `${at(opening)}/`);
+  await page.click("#main-action");
+  await scene(page, "turn");
+  await page.dblclick("#main-action");
+  await scene(page, "inside");
+  assert.equal(await page.locator("#confirm-leave[open]").count(), 0);
+  assert.notEqual(await page.evaluate(() => document.activeElement.id), "main-action", "Enter presses nothing more");
+  await page.click("#main-action");
+  await page.waitForSelector("#confirm-leave[open]");
+  await page.keyboard.press("Enter");
+  await scene(page, "inside");
+  await done(context);
+});
+
+test("who was to load the seats later has them as soon as their turn comes", async () => {
+  const opening = await service.schedule({ opensInS: 600 });
+  const context = await visitor(browser, DESKTOP);
+  // Its own moment is the last one: after twenty seconds.
+  await context.addInitScript(() => { Math.random = () => 0.999; });
+  await withoutLongTimers(context, 15_000);
+  const page = await open(context, at(opening));
+  await page.click("#main-action");
+  await scene(page, "lobby");
+  await service.openNow(opening);
+  await scene(page, "turn");
+  await page.click("#main-action");
+  await page.waitForSelector('[data-seat="G7"][data-state="free"]');
+  await done(context);
+});
+
+test("over plain http, by a name of the network, people get in and hold seats as elsewhere", async () => {
+  const opening = await service.schedule({ opensInS: 1 });
+  await isOpen(opening);
+  const context = await visitor(browser, DESKTOP);
+  const page = await open(context, at(opening).replace("127.0.0.1", "tickets.test"));
+  assert.equal(await page.evaluate(() => isSecureContext), false);
+  await page.click("#main-action");
+  await scene(page, "turn");
+  await page.click("#main-action");
+  await scene(page, "inside");
+  await page.click('[data-seat="G7"][data-state="free"]');
+  await page.click("#hold");
+  await page.waitForSelector('[data-seat="G7"][data-state="mine"]', { state: "attached" });
+  await done(context);
+});
+
+test("a browser that cannot run the page's scripts says so", async () => {
+  const opening = await service.schedule({ opensInS: 600 });
+  const context = await visitor(browser, PHONE);
+  await context.route(/\/web\/.*\.js$/, (route) => route.fulfill({ contentType: "text/javascript", body: "what no browser knows" }));
+  const page = await context.newPage();
+  await page.goto(at(opening));
+  await page.waitForSelector("#late", { state: "visible" });
+  await context.unroute(/\/web\/.*\.js$/);
+  await page.reload();
+  await scene(page, "before");
+  assert.equal(await page.locator("#late").count(), 0);
+  context.faults.length = 0;
+  await done(context);
+});
+
+test("a phone shows a notification by a worker, which the page may start", async () => {
+  const opening = await service.schedule({ opensInS: 600 });
+  const context = await visitor(browser, PHONE);
+  await context.grantPermissions(["notifications"]);
+  const page = await open(context, at(opening));
+  const shown = await page.evaluate(async () => {
+    const { Attention } = await import("/web/waiting-room/attention.js");
+    await new Attention().askToNotify();
+    const registration = await navigator.serviceWorker.getRegistration("/web/waiting-room/");
+    while (!registration.active) await new Promise((done) => setTimeout(done, 20));
+    await registration.showNotification("It is your turn!", { tag: "usher-turn" });
+    return (await registration.getNotifications()).map(({ title }) => title);
+  });
+  assert.deepEqual(shown, ["It is your turn!"]);
+  await done(context);
+});

@@ -1,0 +1,226 @@
+// @ts-check
+// Runs the waiting room's own scheduling code for many visitors, without a browser, on a virtual clock.
+// The server is a model, because a sample of pages has to stand for a million.
+
+import { createHash } from "node:crypto";
+import { SeatFeed } from "../../seats/seat-feed.js";
+import { Problem } from "../../shared/session.js";
+import { DrawCheck } from "../../waiting-room/draw-check.js";
+import { Feed } from "../../waiting-room/feed.js";
+import { Heartbeat } from "../../waiting-room/heartbeat.js";
+import { Place } from "../../waiting-room/place.js";
+import { ReceiptKeeper } from "../../waiting-room/receipt.js";
+
+const TICK_MS = 50;
+export const UNCACHEABLE = ["heartbeat", "ticket", "proof", "receipt"];
+
+/** The server's intervals under the default policy. benches/requests.mjs compares them with a real usher's. */
+export const intervals = {
+  /** query/src/status/polling.rs @param {number} crowd */
+  statusMs: (crowd, withinMs = 50_000) => Math.min(2_000 + Math.floor(crowd / 10), withinMs * 0.8),
+  /** query/src/queue/tickets.rs @param {number} ahead */
+  ticketMs: (ahead) => Math.min(2_000 + 20 * ahead, 300_000),
+  /** command/src/presence/pace.rs, which takes up to an eighth off. @param {number} ahead */
+  heartbeatS: (ahead) => Math.min(10 + Math.floor(ahead / 500), 200),
+};
+
+const sha256 = (/** @type {string} */ hex) => createHash("sha256").update(hex, "hex").digest("hex");
+const settle = () => new Promise((resume) => setImmediate(resume));
+
+/** Replaces the globals that the page's scheduling uses, until `restore`. */
+class VirtualClock {
+  now = 0;
+  /** @type {Map<number, {run: (() => void) | null}[]>} */
+  #timers = new Map();
+  #real = Object.getOwnPropertyDescriptors(globalThis);
+  #realNow = Date.now;
+  #globals = {
+    setTimeout: (/** @type {() => void} */ run, ms = 0) => {
+      const [at, timer] = [this.now + Math.max(Math.ceil(ms / TICK_MS), 1) * TICK_MS, { run }];
+      if (!this.#timers.get(at)?.push(timer)) this.#timers.set(at, [timer]);
+      return timer;
+    },
+    clearTimeout: (/** @type {{run: null} | 0} */ timer) => timer && (timer.run = null),
+    // As on plain HTTP. WebCrypto would finish in real time.
+    crypto: {},
+    addEventListener: () => {},
+    document: { addEventListener: () => {} },
+    EventSource: undefined,
+  };
+
+  constructor() {
+    for (const [name, value] of Object.entries(this.#globals)) Object.defineProperty(globalThis, name, { value, configurable: true });
+    Date.now = () => this.now;
+  }
+
+  async tick() {
+    await settle();
+    this.now += TICK_MS;
+    for (const timer of this.#timers.get(this.now) ?? []) timer.run?.();
+    this.#timers.delete(this.now);
+    await settle();
+  }
+
+  restore() {
+    for (const name of Object.keys(this.#globals)) {
+      if (name in this.#real) Object.defineProperty(globalThis, name, this.#real[name]);
+      else Reflect.deleteProperty(globalThis, name);
+    }
+    Date.now = this.#realNow;
+  }
+}
+
+/** One open page, wired as in waiting-room.js. */
+class SimulatedPage {
+  /** When the page first knew its number, and that it was admitted. */
+  numberAt = Infinity;
+  turnAt = Infinity;
+  /** Whether the serving number passed this visitor without admitting them. */
+  isSkipped = false;
+  wasSignedIn = false;
+
+  /** @param {SimulatedCrowd} crowd @param {string} ticket @param {number} number @param {boolean} listens */
+  constructor(crowd, ticket, number, listens) {
+    this.crowd = crowd;
+    this.ticket = ticket;
+    this.number = number;
+    this.listens = listens;
+    /** @type {any} */
+    const session = this.#session();
+    const [drawCheck, receipts, onTrouble] = [new DrawCheck(session, () => {}), new ReceiptKeeper(session), () => {}];
+    /** @type {unknown} */
+    let status = null;
+    const onTicket = () => {
+      const known = /** @type {any} */ (place.ticket);
+      if (known.number) this.numberAt = Math.min(this.numberAt, Date.now());
+      if (known.state === "admitted") this.turnAt = Math.min(this.turnAt, Date.now());
+      if (status) drawCheck.follow(status, known, place.draw);
+      receipts.follow(known);
+    };
+    /** @type {Place} */
+    const place = new Place(session, { onTicket, onTrouble });
+    this.place = place;
+    this.onStatus = (/** @type {unknown} */ newest) => {
+      status = newest;
+      place.follow(status);
+      drawCheck.follow(status, place.ticket, place.draw);
+    };
+    const feed = new Feed(session, { onStatus: this.onStatus, onTrouble, onBeat: () => {} });
+    Object.defineProperty(feed, "live", { value: listens });
+    this.join = () => {
+      place.told({ ticket, state: "lobby", number: null });
+      feed.start();
+      new Heartbeat(session, place).start();
+      new SeatFeed(session, feed, "evening", { onSeats: () => {}, onTrouble, every: () => crowd.status().poll_after_ms }).start();
+    };
+  }
+
+  #document() {
+    const { crowd, ticket, number } = this;
+    if (crowd.state === "scheduled") return { ticket, state: "lobby", number: null, ahead: null, poll_after_ms: 10_000 };
+    const isPassed = number <= crowd.servingNumber;
+    if (isPassed && !this.isSkipped) return { ticket, state: "admitted", number, ahead: null, poll_after_ms: 2_000 };
+    const ahead = number - 1 - (isPassed ? 0 : crowd.servingNumber);
+    return { ticket, state: "waiting", number, ahead, poll_after_ms: intervals.ticketMs(ahead) };
+  }
+
+  #session() {
+    const { crowd } = this;
+    const wasSignedIn = () => this.wasSignedIn;
+    const stored = new Map();
+    const random = Math.random();
+    const route = (/** @type {string} */ kind, /** @type {() => unknown} */ respond) => async () => {
+      crowd.requests.push({ kind, at: Date.now() });
+      if (crowd.isDown) throw new Problem(503);
+      return respond();
+    };
+    return {
+      ticket: this.ticket,
+      get wasSignedIn() { return wasSignedIn(); },
+      now: () => Date.now(),
+      remember: (/** @type {string} */ name, /** @type {unknown} */ value) => stored.set(name, value),
+      recall: (/** @type {string} */ name) => stored.get(name) ?? null,
+      status: route("status", () => ({ status: crowd.status(), madeAt: Date.now() })),
+      request: route("seats", () => null),
+      draw: route("draw", () => (crowd.state === "scheduled" ? { ...crowd.draw, seed: null, order_root: null } : crowd.draw)),
+      ticketNow: route("ticket", () => this.#document()),
+      heartbeat: route("heartbeat", () => {
+        const { state, ahead } = this.#document();
+        const intervalS = intervals.heartbeatS(ahead ?? crowd.size);
+        return { state, next_in_s: intervalS - Math.floor(random * (Math.floor(intervalS / 8) + 1)) };
+      }),
+      // Neither is valid, which does not change the requests.
+      proof: route("proof", () => ({ ticket: this.ticket, cohort: null, order: { index: -1 } })),
+      receipt: route("receipt", () => ({ receipt: "e30.e30.e30" })),
+      receiptKeys: route("keys", () => ({ keys: [] })),
+    };
+  }
+}
+
+export class SimulatedCrowd {
+  state = "scheduled";
+  servingNumber = 0;
+  /** While set, every request gets 503. */
+  isDown = false;
+  /** @type {{kind: string, at: number}[]} */
+  requests = [];
+  #clock = new VirtualClock();
+
+  /**
+   * A lobby of `size` visitors. `sample` of them are simulated, and join during the next `joinS` seconds.
+   * @param {{size: number, sample: number, listening?: number, pollWithinMs?: number, joinS?: number}} options
+   *   `listening` is the share that has an event stream.
+   */
+  constructor({ size, sample, listening = 0, pollWithinMs = 50_000, joinS = 60 }) {
+    this.size = size;
+    this.pollWithinMs = pollWithinMs;
+    this.weight = size / sample;
+    const [seed, root, randomness] = ["01", "02", "03"].map(sha256);
+    this.draw = { seed, seed_commitment: sha256(seed), cohort_root: root, order_root: root, beacon: { round: 1, randomness }, count: size };
+    // The real draw, of the whole lobby: the pages' estimates have their real error.
+    const ticketOf = (/** @type {number} */ index) => index.toString(16).padStart(64, "0");
+    const prefix = createHash("sha256").update(seed + root + randomness, "hex");
+    const keys = Float64Array.from({ length: size }, (_, index) => prefix.copy().update(ticketOf(index), "hex").digest().readUIntBE(0, 6));
+    const sampled = new Map(Array.from(keys.subarray(0, sample), (key, index) => [key, index]));
+    /** In drawn order. @type {SimulatedPage[]} */
+    this.pages = [];
+    keys.sort().forEach((key, rank) => {
+      const index = sampled.get(key);
+      if (index !== undefined) this.pages.push(new SimulatedPage(this, ticketOf(index), rank + 1, index < listening * sample));
+    });
+    for (const page of this.pages) setTimeout(page.join, Math.random() * joinS * 1_000);
+  }
+
+  status() {
+    return {
+      state: this.state, serving_number: this.servingNumber, opens_at: new Date(0).toISOString(),
+      poll_after_ms: intervals.statusMs(this.size, this.pollWithinMs), poll_jitter: 0.25, poll_within_ms: this.pollWithinMs,
+    };
+  }
+
+  /** Changes the opening and notifies the listeners. Returns the time.
+   * @param {{state?: string, servingNumber?: number}} change */
+  change(change) {
+    Object.assign(this, change);
+    for (const page of this.pages) if (page.listens && page.place.ticket) page.onStatus(this.status());
+    return Date.now();
+  }
+
+  /** @param {number} seconds */
+  async run(seconds) {
+    for (const end = Date.now() + seconds * 1_000; Date.now() < end;) await this.#clock.tick();
+  }
+
+  /** The whole crowd's requests a second, in consecutive windows from `since` until now.
+   * @param {string[]} kinds @param {number} since @param {number} windowS */
+  rates(kinds, since, windowS) {
+    const rates = Array.from({ length: Math.floor((Date.now() - since) / 1_000 / windowS) }, () => 0);
+    for (const { kind, at } of this.requests) {
+      const window = Math.floor((at - since) / 1_000 / windowS);
+      if (window in rates && kinds.includes(kind)) rates[window] += this.weight / windowS;
+    }
+    return rates;
+  }
+
+  stop() { this.#clock.restore(); }
+}
