@@ -2,20 +2,12 @@
 
 use std::time::{Duration, Instant};
 
-use reqwest::Method;
-use usher_events::event::Event;
-use usher_events::ids::OpeningId;
-use usher_log::Log;
-use usher_log::kafka::{KafkaConfig, KafkaLog};
-use usher_log::partition::partition_of;
-use uuid::Uuid;
-
 use crate::setup::operator::answers_operators;
-use crate::support::crowd::{Acknowledged, Doors, LONG_LOBBY_S, Load, Visitor};
-use crate::support::process::{Process, binary};
-use crate::support::roles::{PARTITIONS, Roles, whole_journey};
+use crate::support::crowd::{Doors, Load, Visitor};
+use crate::support::machine;
+use crate::support::process::Process;
+use crate::support::roles::{PATIENCE, Roles, whole_journey};
 use crate::support::servers::Deployment;
-use crate::support::{log, machine};
 
 /// Of the two visitors of each journey both entered, and one booked.
 async fn analysts_see_the_funnel(place: &Deployment) {

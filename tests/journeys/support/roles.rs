@@ -1,6 +1,6 @@
 //! The roles as processes of their own, over Kafka, Redis and Postgres.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use reqwest::Method;
 use usher_events::event::Event;
@@ -10,16 +10,15 @@ use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::partition::partition_of;
 use uuid::Uuid;
 
-use crate::setup::operator::answers_operators;
-use crate::support::crowd::{Acknowledged, Doors, LONG_LOBBY_S, Load, Visitor};
+use crate::support::crowd::{Acknowledged, Doors, LONG_LOBBY_S, Visitor};
+use crate::support::log;
 use crate::support::process::{Process, binary};
 use crate::support::servers::Deployment;
-use crate::support::{log, machine};
 
 /// How many partitions the journeys' logs have.
 pub(crate) const PARTITIONS: u32 = 4;
 /// When polling gives up.
-const PATIENCE: Duration = Duration::from_secs(120);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
 
 /// Two commands, a projector and a query, ready.
 pub(crate) struct Roles {
