@@ -40,9 +40,10 @@ impl Packed {
         decode(&decompress(self.0)?)
     }
 
-    /// Stores the value on `shelf` without decompressing it.
-    pub fn shelve(&self, shelf: &Shelf) -> Result<Shelved, Fault> {
-        shelf.put_bytes(&self.0)
+    /// Like [`Self::verified`], but stores the compressed value on `shelf`, which hashes it anyway.
+    pub fn shelve_verified(bytes: &[u8], digest: &[u8], shelf: &Shelf) -> Result<Shelved, Fault> {
+        let shelved = shelf.put_bytes(bytes)?;
+        if shelved.extent().hash == digest { Ok(shelved) } else { Err(Fault::Damaged) }
     }
 }
 
@@ -77,8 +78,9 @@ mod tests {
         let value = vec!["a booking".to_owned(); 1_000];
         let sent = shelf().put(&value).unwrap().pack().unwrap();
         assert!(sent.bytes().len() < 1_000);
-        let received = Packed::verified(sent.bytes().to_vec(), &sent.digest()).unwrap();
-        let shelved = received.shelve(&shelf()).unwrap();
+        let truncated = Packed::shelve_verified(&sent.bytes()[1..], &sent.digest(), &shelf());
+        assert!(matches!(truncated, Err(Fault::Damaged)));
+        let shelved = Packed::shelve_verified(sent.bytes(), &sent.digest(), &shelf()).unwrap();
         assert_eq!(shelf().copy(&shelved).unwrap().get::<Vec<String>>().unwrap(), value);
         assert_eq!(shelved.pack().unwrap().bytes(), sent.bytes(), "it is not compressed twice");
     }

@@ -33,7 +33,7 @@ pub struct Shelf {
 pub struct Extent {
     at: u64,
     len: u64,
-    hash: [u8; 16],
+    pub(super) hash: [u8; 16],
 }
 
 /// A value on a shelf. Cheap to clone; its room is given back with the last one.

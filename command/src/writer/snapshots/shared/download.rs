@@ -100,11 +100,10 @@ fn assemble(mut chunks: mpsc::Receiver<Chunk>, shelf: &Shelf) -> Result<Index, F
         while let Some(next) = chunks.next_if(|next| next.part == part) {
             bytes.extend(next.bytes);
         }
-        let value = Packed::verified(bytes, &digest)?;
         if part == INDEX_PART {
-            index = Some(value.unpack()?);
+            index = Some(Packed::verified(bytes, &digest)?.unpack()?);
         } else {
-            extents.insert(part, value.shelve(shelf)?.extent());
+            extents.insert(part, Packed::shelve_verified(&bytes, &digest, shelf)?.extent());
         }
     }
     let Index { state, openings, halls } = index.ok_or(Fault::Damaged)?;
