@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use super::backlog::{ByPriority, Priority};
+use super::priority::{ByPriority, Priority};
 use super::threads::Input;
 
 /// The writer's thread has ended: nobody takes anything any more.

@@ -13,10 +13,10 @@ use usher_log::record::Offset;
 use usher_opening::{Command, Refusal, Request, Resource};
 use usher_trace::{Stage, Step};
 
-use super::backlog::{ByPriority, Priority};
 use super::config::WriterConfig;
 use super::inbox::Sender;
 use super::keys::LoggedKeys;
+use super::priority::{ByPriority, Priority};
 use super::replies::Submitted;
 use super::threads::Input;
 use crate::presence::{Here, Presence};

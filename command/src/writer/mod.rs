@@ -21,6 +21,7 @@ mod mailbox;
 mod notices;
 mod ownership;
 mod partition;
+mod priority;
 mod receipts;
 mod replies;
 mod resume;
@@ -31,12 +32,12 @@ mod threads;
 
 #[allow(deprecated)]
 pub use crate::deprecated::Place;
-pub(crate) use backlog::{ByPriority, Priority};
 pub use config::{LogLocation, WriterConfig, WriterRules};
 pub use hashing::{HashOrder, HashesFor};
 pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Reply, Writers};
 pub use partition::{Output, Partition};
+pub(crate) use priority::{ByPriority, Priority};
 pub use replies::Submitted;
 #[cfg(feature = "servers")]
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
