@@ -1,21 +1,10 @@
-//! Records key changes in the log, where they survive the loss of any other store.
-
-use std::collections::BTreeSet;
-use std::sync::atomic::Ordering;
+//! Key changes in the log, where they survive the loss of any other store.
 
 use serde::{Deserialize, Serialize};
-use tracing::error;
-use usher_events::event::{Event, KeyChange, KeysChanged, WriterAlive};
-use usher_events::ids::Hash;
-use usher_events::time::Timestamp;
-use usher_log::record::Record;
-
-use super::partition::{InFlight, Partition};
+use usher_events::event::{Event, KeyChange};
 
 /// The actor of a record after which the log lacks no revocation.
-const COMPLETE: &str = "timer:keys";
-/// Keeps an event below 1 MiB.
-const CHANGES_PER_EVENT: usize = 400;
+pub(super) const COMPLETE: &str = "timer:keys";
 
 /// The key changes in the log.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,56 +22,5 @@ impl LoggedKeys {
             self.changes.extend_from_slice(&event.changes);
         }
         self.is_complete |= actor == COMPLETE;
-    }
-}
-
-impl<T> Partition<T> {
-    /// Appends those of `changes` that the log lacks, if this instance can write now. The
-    /// caller retries until they show up in the partition's state.
-    pub fn record_keys(&mut self, mut changes: Vec<KeyChange>, now: Timestamp) {
-        if !self.decides() || self.in_flight.iter().any(|sent| sent.keys.is_some()) {
-            return;
-        }
-        let logged: BTreeSet<_> = self.confirmed.keys.changes.iter().map(|change| &change.action).collect();
-        changes.retain(|change| !logged.contains(&change.action));
-        let (is_empty, is_last) = (changes.is_empty(), changes.len() <= CHANGES_PER_EVENT);
-        changes.truncate(CHANGES_PER_EVENT);
-        let event = Event::from(KeysChanged { at: now, changes });
-        if is_empty && self.confirmed.keys.is_complete
-            || event.format() > self.config.format.load(Ordering::Relaxed)
-        {
-            return;
-        }
-        // With nothing to import, use a record that earlier releases read: a rollback stays possible.
-        let event = if is_empty { WriterAlive { at: now }.into() } else { event };
-        let Some(stamp) = self.reign.next_stamp() else { return };
-        let mut record = match Record::of_writer(stamp, &event) {
-            Ok(record) => record,
-            Err(fault) => {
-                error!(partition = self.id, %fault, "cannot encode key changes");
-                return self.over(now);
-            }
-        };
-        if is_last {
-            record.headers.actor = COMPLETE.into();
-        }
-        let keys = Some(Box::new((event, record.headers.actor.clone())));
-        self.outbox.push(record);
-        self.in_flight.push_back(InFlight { fact: None, keys, seq: 0, chain: Hash::default(), sent_at: now });
-    }
-
-    /// Brings `published` up to date once the log has been read as far as it can be. Returns
-    /// whether it changed.
-    pub(super) fn publish_keys(&self, published: &mut Option<LoggedKeys>) -> bool {
-        let LoggedKeys { changes, is_complete } = &self.confirmed.keys;
-        // A revocation may follow the record that cannot be read.
-        let is_complete = *is_complete && !self.unfoldable;
-        let is_current =
-            |keys: &LoggedKeys| (keys.changes.len(), keys.is_complete) == (changes.len(), is_complete);
-        let is_due = (self.caught_up() || self.unfoldable) && !published.as_ref().is_some_and(is_current);
-        if is_due {
-            *published = Some(LoggedKeys { changes: changes.clone(), is_complete });
-        }
-        is_due
     }
 }

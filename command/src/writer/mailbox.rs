@@ -16,8 +16,8 @@ use usher_trace::{Stage, Step};
 use super::config::WriterConfig;
 use super::inbox::Sender;
 use super::keys::LoggedKeys;
+use super::partition::Submitted;
 use super::priority::{ByPriority, Priority};
-use super::replies::Submitted;
 use super::threads::Input;
 use crate::presence::{Here, Presence};
 

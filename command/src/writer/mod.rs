@@ -6,25 +6,16 @@
 //! durable, and later commands are decided while earlier appends are in
 //! flight.
 
-mod backlog;
 mod config;
-mod decide;
-mod due;
 mod evicted;
-mod eviction;
 mod follow;
 mod halls;
-mod hashing;
 mod inbox;
 mod keys;
 mod mailbox;
 mod notices;
-mod ownership;
 mod partition;
 mod priority;
-mod receipts;
-mod replies;
-mod resume;
 mod snapshots;
 mod start;
 mod state;
@@ -33,12 +24,10 @@ mod threads;
 #[allow(deprecated)]
 pub use crate::deprecated::Place;
 pub use config::{LogLocation, WriterConfig, WriterRules};
-pub use hashing::{HashOrder, HashesFor};
 pub use keys::LoggedKeys;
 pub use mailbox::{Overloaded, Owner, Reply, Writers};
-pub use partition::{Output, Partition};
+pub use partition::{HashOrder, HashesFor, Output, Partition, Submitted};
 pub(crate) use priority::{ByPriority, Priority};
-pub use replies::Submitted;
 #[cfg(feature = "servers")]
 pub use snapshots::shared::{SharedSnapshotError, SharedSnapshots};
 pub use snapshots::{Deferral, Snapshots};

@@ -9,7 +9,7 @@ use usher_events::ids::{Hash, OpeningId};
 use usher_events::time::Timestamp;
 use usher_log::record::{DecodeError, Offset, StoredRecord};
 use usher_log::tenure::{Cursor, Stamp, Verdict};
-use usher_opening::{ApplyError, Fact, Numbering, Opening};
+use usher_opening::{ApplyError, Command, Fact, Numbering, Opening, Resource};
 
 use super::evicted::Evicted;
 use super::halls::Halls;
@@ -35,6 +35,15 @@ impl Chained {
     pub fn fold(&mut self, fact: &Fact, seq: u64, chain: Hash) -> Result<(), ApplyError> {
         self.pass_over(fact, seq, chain);
         self.opening.fold(fact)
+    }
+
+    /// The resource of `command`. The aggregate does not know the hash chain, so a receipt gets it here.
+    pub(super) fn resource(&self, command: &Command) -> Resource {
+        let mut resource = self.opening.resource(command);
+        if let Resource::Receipt { seq, chain, .. } = &mut resource {
+            (*seq, *chain) = (self.seq, self.chain);
+        }
+        resource
     }
 
     /// Goes on behind a record that stays without effect.

@@ -17,12 +17,10 @@ use usher_opening::Command;
 
 use super::config::WriterConfig;
 use super::follow::{Followers, spawn_followers};
-use super::hashing::{HashOrder, HashesFor};
 use super::inbox::{Receiver, Sender, inbox};
 use super::mailbox::{Owner, ReplyTo, Writers};
 use super::notices::Noticing;
-use super::partition::{Output, Partition};
-use super::replies::Submitted;
+use super::partition::{HashOrder, HashesFor, Output, Partition, Submitted};
 use super::snapshots::{Keeping, Snapshots};
 use super::state::Decoded;
 use crate::presence::Presence;
@@ -218,7 +216,7 @@ impl WriterThread {
 
     fn run(mut self) {
         for partition in &mut self.partitions {
-            if let Some(snapshot) = self.keeping.as_mut().and_then(|keeping| keeping.find(partition.id)) {
+            if let Some(snapshot) = self.keeping.as_mut().and_then(|keeping| keeping.find(partition.id())) {
                 partition.resume(snapshot);
             }
         }
@@ -235,11 +233,11 @@ impl WriterThread {
                     partition.tick(now, rand::random());
                 }
                 partition.evict(now);
-                if partition.id == KeysChanged::PARTITION {
+                if partition.id() == KeysChanged::PARTITION {
                     self.writers.update_keys(|published| partition.publish_keys(published));
                 }
                 if let Some(keeping) = self.keeping.as_mut().filter(|_| partition.caught_up()) {
-                    keeping.look(partition.id, partition.state());
+                    keeping.look(partition.id(), partition.state());
                 }
             }
             self.flush();
@@ -252,7 +250,7 @@ impl WriterThread {
     fn keep_all(self) {
         let Some(mut keeping) = self.keeping else { return };
         for partition in self.partitions.iter().filter(|partition| partition.caught_up()) {
-            keeping.end(partition.id, partition.state());
+            keeping.end(partition.id(), partition.state());
         }
     }
 

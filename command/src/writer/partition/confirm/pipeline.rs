@@ -1,0 +1,78 @@
+//! This writer's records between the decision and the confirmation.
+
+use std::collections::VecDeque;
+
+use usher_events::event::Event;
+use usher_events::ids::{Hash, OpeningId};
+use usher_events::time::Timestamp;
+use usher_log::record::Record;
+use usher_opening::Fact;
+
+/// How long after it was sent a confirmed record counts as proof of ownership for refusals. This is well below the time
+/// after which another instance takes over from a silent one.
+const OWNERSHIP_PROOF_MS: i64 = 1_000;
+
+/// What a record changes in the confirmed state once it is durable.
+#[derive(Debug)]
+pub(crate) enum Effect {
+    /// Nothing: the record only proves ownership.
+    Heartbeat,
+    /// An opening's event, with its position in the opening's hash chain.
+    Opening { opening: OpeningId, fact: Fact, seq: u64, chain: Hash },
+    /// The event and actor of a record with key changes.
+    Keys(Box<(Event, Box<str>)>),
+}
+
+/// The unconfirmed records of the current tenure. Each has one effect, and effects leave in record order.
+#[derive(Debug, Default)]
+pub(crate) struct Pipeline {
+    /// Records that the driver has not taken yet.
+    unsent: Vec<Record>,
+    /// The effect and send time of every unconfirmed record, including the unsent ones.
+    in_flight: VecDeque<(Effect, Timestamp)>,
+    /// When the newest confirmed record was sent. This instance owned the partition then.
+    owned_at: Timestamp,
+}
+
+impl Pipeline {
+    /// Starts a tenure, whose first confirmed record is its takeover.
+    pub(crate) fn start(&mut self, takeover_sent_at: Timestamp) {
+        self.owned_at = takeover_sent_at;
+    }
+
+    pub(crate) fn push(&mut self, record: Record, effect: Effect, now: Timestamp) {
+        self.unsent.push(record);
+        self.in_flight.push_back((effect, now));
+    }
+
+    pub(super) fn take_unsent(&mut self) -> Option<Vec<Record>> {
+        (!self.unsent.is_empty()).then(|| std::mem::take(&mut self.unsent))
+    }
+
+    /// Confirms the oldest record. Returns its effect and send time.
+    pub(super) fn confirm_next(&mut self) -> Option<(Effect, Timestamp)> {
+        self.in_flight.pop_front().inspect(|(_, sent_at)| self.owned_at = *sent_at)
+    }
+
+    /// Whether a confirmed record is recent enough to prove ownership.
+    pub(crate) fn proves_ownership(&self, now: Timestamp) -> bool {
+        now.0.saturating_sub(self.owned_at.0) <= OWNERSHIP_PROOF_MS
+    }
+
+    pub(crate) fn has_key_changes(&self) -> bool {
+        self.in_flight.iter().any(|(effect, _)| matches!(effect, Effect::Keys(_)))
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.in_flight.len()
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.in_flight.is_empty() && self.unsent.is_empty()
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.in_flight.clear();
+        self.unsent.clear();
+    }
+}

@@ -1,0 +1,83 @@
+//! Replies that wait until the state that they describe is durable.
+
+use std::collections::VecDeque;
+
+use usher_events::time::Timestamp;
+use usher_log::record::Offset;
+use usher_opening::{Refusal, Resource};
+
+use crate::writer::{Reply, Submitted};
+
+/// A decided command's [`Reply`], without its log position.
+#[derive(Debug)]
+pub(crate) enum CommandOutcome {
+    /// `created` is whether this command caused the change.
+    Done {
+        created: bool,
+        resource: Box<Resource>,
+    },
+    Refused(Box<Refusal>),
+}
+
+#[derive(Debug)]
+struct PendingReply<T> {
+    /// The tenure's records up to this one must be confirmed first.
+    n: u64,
+    /// The outcome describes the state after this record of the tenure.
+    as_of: u64,
+    submitted: Box<Submitted<T>>,
+    outcome: CommandOutcome,
+}
+
+/// The pending replies of one tenure. They are released in the order in which their commands were decided.
+#[derive(Debug)]
+pub(crate) struct Replies<T> {
+    pending: VecDeque<PendingReply<T>>,
+}
+
+impl<T> Replies<T> {
+    pub(crate) fn new() -> Self {
+        Self { pending: VecDeque::new() }
+    }
+
+    /// Holds `outcome`, which describes the state after record `as_of`, until record `n` is confirmed and all earlier
+    /// replies are released.
+    pub(crate) fn push(&mut self, n: u64, as_of: u64, submitted: Box<Submitted<T>>, outcome: CommandOutcome) {
+        self.pending.push_back(PendingReply { n: n.max(self.last_n()), as_of, submitted, outcome });
+    }
+
+    /// The highest record that a reply waits for.
+    pub(super) fn last_n(&self) -> u64 {
+        self.pending.back().map_or(0, |pending| pending.n)
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.pending.len()
+    }
+
+    /// Takes the next reply that needs no record after `confirmed`. `epoch` is the offset of the tenure's takeover.
+    pub(super) fn release(&mut self, confirmed: u64, epoch: Offset) -> Option<(Box<Submitted<T>>, Reply)> {
+        let PendingReply { as_of, submitted, outcome, .. } =
+            self.pending.pop_front_if(|pending| pending.n <= confirmed)?;
+        let position = epoch + as_of + 1;
+        let reply = match outcome {
+            CommandOutcome::Done { created, resource } => Reply::Done { created, resource, position },
+            CommandOutcome::Refused(refusal) => Reply::Refused { refusal, position },
+        };
+        Some((submitted, reply))
+    }
+
+    pub(crate) fn next_timeout(&self) -> Timestamp {
+        self.pending.front().map_or(Timestamp::MAX, |pending| pending.submitted.patience_until)
+    }
+
+    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<Submitted<T>>> {
+        let late = self.pending.pop_front_if(|pending| pending.submitted.patience_until <= now)?;
+        Some(late.submitted)
+    }
+
+    /// Drains the commands whose outcome is unknown.
+    pub(crate) fn abandon(&mut self) -> impl Iterator<Item = Box<Submitted<T>>> + '_ {
+        self.pending.drain(..).map(|pending| pending.submitted)
+    }
+}

@@ -1,0 +1,100 @@
+//! Commands that have not been decided yet.
+
+use std::collections::VecDeque;
+
+use hashbrown::HashMap;
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use usher_opening::Command;
+
+use crate::writer::{ByPriority, Priority, Submitted};
+
+type CommandQueue<T> = VecDeque<Box<Submitted<T>>>;
+
+/// A partition's undecided commands: first in, first out within each priority. A command that is parked for a hash job
+/// returns ahead of later ones.
+#[derive(Debug)]
+pub(crate) struct Backlog<T> {
+    /// Commands that wait for the writer to catch up, take over or have room.
+    ready: ByPriority<CommandQueue<T>>,
+    /// Openings with a hash job on another thread.
+    hashing: HashMap<OpeningId, RunningHashJob<T>>,
+}
+
+#[derive(Debug)]
+struct RunningHashJob<T> {
+    /// While the lobby closes, all of the opening's commands are parked, because they would change it. During the
+    /// draw, only commands that draw are.
+    closes_lobby: bool,
+    parked: CommandQueue<T>,
+}
+
+impl<T> Backlog<T> {
+    pub(crate) fn new() -> Self {
+        Self { ready: ByPriority::new(VecDeque::new), hashing: HashMap::new() }
+    }
+
+    pub(super) fn push_back(&mut self, submitted: Box<Submitted<T>>) {
+        self.ready.get_mut(Priority::of(&submitted.request.command)).push_back(submitted);
+    }
+
+    pub(crate) fn push_front(&mut self, submitted: Box<Submitted<T>>) {
+        self.ready.get_mut(Priority::of(&submitted.request.command)).push_front(submitted);
+    }
+
+    pub(crate) fn pop_front(&mut self) -> Option<Box<Submitted<T>>> {
+        self.ready.high.pop_front().or_else(|| self.ready.low.pop_front())
+    }
+
+    pub(crate) fn start_hashing(&mut self, opening: &OpeningId, closes_lobby: bool) {
+        self.hashing.insert(opening.clone(), RunningHashJob { closes_lobby, parked: VecDeque::new() });
+    }
+
+    pub(crate) fn is_hashing(&self, opening: &OpeningId) -> bool {
+        self.hashing.contains_key(opening)
+    }
+
+    pub(super) fn is_closing_lobby(&self, opening: &OpeningId) -> bool {
+        self.hashing.get(opening).is_some_and(|job| job.closes_lobby)
+    }
+
+    /// Holds a command until its opening's hash job finishes.
+    pub(crate) fn park(&mut self, submitted: Box<Submitted<T>>) {
+        match self.hashing.get_mut(&submitted.opening) {
+            Some(job) => job.parked.push_back(submitted),
+            None => self.push_back(submitted),
+        }
+    }
+
+    /// Gives the hashes in `result` to the parked commands and unparks them. Returns false if `opening` has no job.
+    pub(crate) fn finish_hashing(&mut self, opening: &OpeningId, result: &Command) -> bool {
+        let Some(job) = self.hashing.remove(opening) else { return false };
+        for mut submitted in job.parked.into_iter().rev() {
+            submitted.request.command.take_hashes(result);
+            self.push_front(submitted);
+        }
+        true
+    }
+
+    /// Abandons the hash jobs at the end of a tenure. The `unconfirmed` commands go first, then the parked ones.
+    pub(crate) fn requeue(&mut self, unconfirmed: impl Iterator<Item = Box<Submitted<T>>>) {
+        let parked = std::mem::take(&mut self.hashing).into_values().flat_map(|job| job.parked);
+        let ByPriority { high, low } = std::mem::take(&mut self.ready);
+        for mut submitted in unconfirmed.chain(parked).chain(high).chain(low) {
+            // The lobby may have changed by the time it is closed again.
+            submitted.request.command.drop_hashes();
+            self.push_back(submitted);
+        }
+    }
+
+    pub(crate) fn next_timeout(&self) -> Timestamp {
+        let queues = self.hashing.values().map(|job| &job.parked).chain([&self.ready.high, &self.ready.low]);
+        queues.filter_map(VecDeque::front).map(|oldest| oldest.patience_until).min().unwrap_or(Timestamp::MAX)
+    }
+
+    pub(crate) fn pop_timed_out(&mut self, now: Timestamp) -> Option<Box<Submitted<T>>> {
+        let ByPriority { high, low } = &mut self.ready;
+        let mut queues = self.hashing.values_mut().map(|job| &mut job.parked).chain([high, low]);
+        queues.find_map(|queue| queue.pop_front_if(|oldest| oldest.patience_until <= now))
+    }
+}

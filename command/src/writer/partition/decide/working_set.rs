@@ -1,0 +1,91 @@
+//! The openings as the writer sees them, including events that are not durable yet.
+
+use std::collections::BTreeSet;
+
+use hashbrown::HashMap;
+use hashbrown::hash_map::EntryRef;
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+
+use crate::writer::{Chained, PartitionState};
+
+/// Working copies of openings, and each opening's next timer. Both may depend on unconfirmed events, so they last for
+/// one tenure.
+#[derive(Debug, Default)]
+pub(crate) struct WorkingSet {
+    copies: HashMap<OpeningId, Chained>,
+    timers: HashMap<OpeningId, Timestamp>,
+    /// The entries of `timers`, earliest first.
+    timer_order: BTreeSet<(Timestamp, OpeningId)>,
+}
+
+impl WorkingSet {
+    /// The working copy of `opening`, which is cloned from `confirmed` on first use.
+    pub(super) fn copy(&mut self, opening: &OpeningId, confirmed: &PartitionState) -> &mut Chained {
+        match self.copies.entry_ref(opening) {
+            EntryRef::Occupied(entry) => entry.into_mut(),
+            EntryRef::Vacant(entry) => {
+                entry.insert(confirmed.openings.get(opening).cloned().unwrap_or_default())
+            }
+        }
+    }
+
+    pub(crate) fn has_copy(&self, opening: &OpeningId) -> bool {
+        self.copies.contains_key(opening)
+    }
+
+    pub(crate) fn copy_count(&self) -> usize {
+        self.copies.len()
+    }
+
+    pub(super) fn drop_copy(&mut self, opening: &OpeningId) {
+        self.copies.remove(opening);
+    }
+
+    /// Drops the idle copies that have no unconfirmed events.
+    pub(crate) fn drop_idle_copies(
+        &mut self,
+        confirmed: &PartitionState,
+        is_idle: impl Fn(&Chained) -> bool,
+    ) {
+        self.copies.retain(|opening, copy| {
+            !is_idle(copy) || confirmed.openings.get(opening).is_none_or(|durable| durable.seq != copy.seq)
+        });
+    }
+
+    /// When the next timer of `opening` is due, if that is known.
+    pub(crate) fn timer(&self, opening: &OpeningId) -> Option<Timestamp> {
+        self.timers.get(opening).copied()
+    }
+
+    pub(crate) fn set_timer(&mut self, opening: &OpeningId, due: Option<Timestamp>) {
+        let before = self.timer(opening);
+        if before == due {
+            return;
+        }
+        if let Some(before) = before {
+            self.timer_order.remove(&(before, opening.clone()));
+            self.timers.remove(opening);
+        }
+        if let Some(due) = due {
+            self.timer_order.insert((due, opening.clone()));
+            self.timers.insert(opening.clone(), due);
+        }
+    }
+
+    pub(crate) fn first_timer(&self) -> Option<&(Timestamp, OpeningId)> {
+        self.timer_order.first()
+    }
+
+    /// Removes the copy and the timer of `opening`.
+    pub(crate) fn remove(&mut self, opening: &OpeningId) {
+        self.drop_copy(opening);
+        self.set_timer(opening, None);
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.copies.clear();
+        self.timers.clear();
+        self.timer_order.clear();
+    }
+}

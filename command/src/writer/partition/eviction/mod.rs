@@ -1,0 +1,103 @@
+//! Evicting idle closed openings to disk, and reloading them on demand.
+
+mod queue;
+
+use tracing::{error, warn};
+use usher_events::ids::OpeningId;
+use usher_events::states::OpeningState;
+use usher_events::time::Timestamp;
+
+pub(super) use self::queue::EvictionQueue;
+use super::log_target::EVICTION;
+use super::{Output, Partition, Submitted};
+use crate::presence::{Change, What};
+use crate::writer::Chained;
+
+/// How long after its last event a closed opening may be evicted. Most late payments have finished by then.
+const IDLE_MS: i64 = 60_000;
+/// How many tickets and seats are evicted between commands. The last opening of a pass may exceed it.
+const EVICTION_BUDGET: usize = 20_000;
+
+impl<T> Partition<T> {
+    /// Evicts idle closed openings, a few at a time. Without a [`shelf`](crate::writer::WriterConfig::shelf), only
+    /// drops their working copies.
+    pub fn evict(&mut self, now: Timestamp) {
+        if self.eviction.is_scan_due(now) {
+            self.working.drop_idle_copies(&self.confirmed, |copy| is_evictable(copy, now));
+            let evictable = self.confirmed.openings.iter().filter(|(_, chained)| is_evictable(chained, now));
+            self.eviction.refill(evictable.map(|(opening, _)| opening), now);
+        }
+        let Some(shelf) = &self.config.shelf else { return };
+        let (mut budget, mut changes) = (EVICTION_BUDGET, Vec::new());
+        while budget > 0
+            && let Some(opening) = self.eviction.pop()
+        {
+            // The opening may have been used since the scan.
+            let Some(chained) = self.confirmed.openings.get(&opening) else { continue };
+            if self.working.has_copy(&opening) || !is_evictable(chained, now) {
+                continue;
+            }
+            budget = budget.saturating_sub(1 + chained.opening.size());
+            if let Err(fault) = self.confirmed.shelve(&opening, shelf) {
+                if self.eviction.note_failure() {
+                    warn!(
+                        target: EVICTION, partition = self.id, %fault,
+                        "cannot evict closed openings to disk; keeping them in memory"
+                    );
+                }
+                return;
+            }
+            self.eviction.note_success();
+            changes.push(Change { opening, what: vec![What::Rests] });
+        }
+        if !changes.is_empty() && self.serving() {
+            self.outputs.push(Output::Changed(changes, self.confirmed.position));
+        }
+    }
+
+    /// How many openings have a working copy in addition to their confirmed state.
+    pub fn working_copies(&self) -> usize {
+        self.working.copy_count()
+    }
+
+    /// Reloads a command's opening if it is evicted. Returns `None` if that failed, and the command was requeued to
+    /// wait for the replay.
+    pub(super) fn with_opening(
+        &mut self,
+        submitted: Box<Submitted<T>>,
+        now: Timestamp,
+    ) -> Option<Box<Submitted<T>>> {
+        if !self.confirmed.is_evicted(&submitted.opening) {
+            return Some(submitted);
+        }
+        let opening = submitted.opening.clone();
+        self.backlog.push_front(submitted);
+        if self.reload(&opening, now) { self.backlog.pop_front() } else { None }
+    }
+
+    /// Reloads `opening` if it is evicted. On failure, ends the tenure, starts to replay the log and returns false.
+    pub(super) fn reload(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
+        match self.confirmed.wake(opening) {
+            Ok(true) => self.eviction.note_reload(opening, now),
+            Ok(false) => {}
+            Err(fault) => {
+                error!(
+                    target: EVICTION, partition = self.id, %opening, %fault,
+                    "failed to reload an evicted opening from disk; replaying the log"
+                );
+                self.end_tenure(now);
+                self.replay_from_start();
+                return false;
+            }
+        }
+        true
+    }
+}
+
+/// Whether the opening is closed, has no timer and has had no recent event.
+fn is_evictable(chained: &Chained, now: Timestamp) -> bool {
+    let Chained { opening, last_at, .. } = chained;
+    opening.state() == OpeningState::Closed
+        && opening.next_due(now).is_none()
+        && now.ms_since(*last_at) >= IDLE_MS
+}

@@ -1,0 +1,185 @@
+//! Following the log: resuming from a snapshot, and folding other writers' records.
+
+mod replay;
+
+use std::sync::Arc;
+
+use tracing::{error, warn};
+use usher_events::event::Event;
+use usher_events::time::Timestamp;
+use usher_log::record::{Offset, StoredRecord};
+use usher_log::tenure::{Cursor, Verdict};
+use usher_opening::{Command, Numbering, Resource};
+
+pub(super) use self::replay::Replay;
+use super::log_target::{PARTITION, RESUME};
+use super::{HashOrder, HashesFor, Output, Partition, Submitted};
+use crate::writer::{Decoded, LogLocation, PartitionState, Reply, Unfoldable};
+
+impl<T> Partition<T> {
+    /// Starts from `snapshot`, which is trusted once its last record is found in the log. Call this before any record
+    /// is read.
+    pub fn resume(&mut self, snapshot: PartitionState) {
+        let rules = self.confirmed.cursor.rules;
+        self.confirmed = snapshot;
+        self.confirmed.cursor.rules = rules;
+        self.replay.resume(&self.confirmed);
+        self.outputs.start_at(self.next_read());
+    }
+
+    /// The next offset to read. The last record of an unverified snapshot is read again.
+    pub fn next_read(&self) -> Offset {
+        self.replay.next_read(&self.confirmed)
+    }
+
+    /// Whether the driver should be reading the log for this partition.
+    pub fn following(&self) -> bool {
+        self.outputs.is_following()
+    }
+
+    /// Sets the log's end offset at startup. No takeover starts before the partition is folded that far.
+    pub fn catch_up_to(&mut self, end: Offset) {
+        if self.replay.set_target(end, &self.confirmed).is_err() {
+            self.discard_snapshot();
+        }
+    }
+
+    /// Whether every record that existed at startup has been folded.
+    pub fn caught_up(&self) -> bool {
+        self.replay.caught_up(&self.confirmed)
+    }
+
+    /// The offset of the draw whose hashes the follower is waiting for, if any. The driver limits reading meanwhile.
+    pub fn held_up(&self) -> Option<Offset> {
+        self.replay.held_up()
+    }
+
+    /// Folds records that were read after an [`Output::Follow`].
+    pub fn followed(&mut self, records: Vec<impl Into<Decoded>>, now: Timestamp, random: u64) {
+        let records: Vec<Decoded> = records.into_iter().map(Into::into).collect();
+        if self.serving() || self.replay.is_halted() {
+            return;
+        }
+        if self.replay.verify(&records, &self.confirmed).is_err() {
+            self.discard_snapshot();
+        }
+        if self.replay.enqueue(records, &self.confirmed) {
+            self.fold_queued(now, random);
+        }
+    }
+
+    /// Reports that the log cannot be read any further.
+    pub fn unreadable(&mut self, fault: String, now: Timestamp) {
+        if !self.serving() {
+            self.halt(fault, now);
+        }
+    }
+
+    /// Folds the queued records, up to a large draw that must be hashed first.
+    pub(super) fn fold_queued(&mut self, now: Timestamp, random: u64) {
+        while let Some(next) = self.replay.peek() {
+            match self.large_draw(next) {
+                Some(order) => {
+                    self.replay.await_hashes();
+                    self.outputs.push(Output::Hash(Box::new(order)));
+                }
+                None => self.fold_next(None, now, random),
+            }
+        }
+        // Serve only after the whole batch: records after this instance's takeover mean that another has written since.
+        if self.replay.is_drained() {
+            self.serve_if_ready(now);
+            self.announce_owner();
+            self.advance(now, random);
+        }
+    }
+
+    /// Folds one queued record. `numbering` is its precomputed result, if it is a large draw.
+    pub(super) fn fold_next(&mut self, numbering: Option<Arc<Numbering>>, now: Timestamp, random: u64) {
+        let Some(next) = self.replay.pop() else { return };
+        let (partition, offset, appended_at) = (self.id, next.stored.offset, next.stored.appended_at);
+        let pass_over = self.config.pass_over.contains(&LogLocation { partition, offset });
+        if pass_over {
+            warn!(target: PARTITION, partition, offset, "skipped a record listed in `writer.pass_over`");
+        }
+        match self.confirmed.fold_with(next, numbering, pass_over) {
+            Ok(Verdict::Void) => {
+                metrics::counter!("usher_void_records_total", "reader" => "writer").increment(1);
+                warn!(target: PARTITION, partition, offset, "ignored a record from a fenced writer");
+            }
+            Ok(Verdict::Takeover) => self.takeover_folded(appended_at, now, random),
+            Ok(Verdict::Valid) => {}
+            Err(fault @ Unfoldable::Lost(_)) => {
+                error!(target: PARTITION, partition, %fault, "replaying the log");
+                self.replay_from_start();
+            }
+            Err(fault) => {
+                let what_to_do = match fault {
+                    Unfoldable::Misfit { .. } => {
+                        "the log contains an invalid record; to skip it, list it in `writer.pass_over` on \
+                         all instances"
+                    }
+                    _ => "this binary cannot follow the partition; upgrade it",
+                };
+                error!(target: PARTITION, partition, offset, %fault, what_to_do);
+                self.halt(fault.to_string(), now);
+            }
+        }
+    }
+
+    /// The hash job for `stored`, if it is a draw that is too large to hash during the fold.
+    fn large_draw(&self, stored: &StoredRecord) -> Option<HashOrder> {
+        let opening = stored.record.key.as_ref()?;
+        let chained = self.confirmed.openings.get(opening)?;
+        // Checking the prefix avoids decoding every record.
+        if chained.opening.to_be_drawn() <= self.config.hash_inline
+            || !stored.record.value.starts_with(br#"{"type":"DrawHeld""#)
+        {
+            return None;
+        }
+        let event = stored.record.event().ok()?;
+        let Event::DrawHeld(held) = &*event else { return None };
+        let job = chained.opening.draw_job(held.beacon.clone())?;
+        let purpose = HashesFor::Fold { offset: stored.offset };
+        Some(HashOrder { purpose, opening: opening.clone(), job, seed: Some(held.seed) })
+    }
+
+    /// Stops following and ends any tenure: an instance that cannot follow the log must not write to it.
+    fn halt(&mut self, error: String, now: Timestamp) {
+        self.outputs.set_error(Some(error));
+        self.replay.halt();
+        self.end_tenure(now);
+    }
+
+    fn discard_snapshot(&mut self) {
+        warn!(target: RESUME, partition = self.id, "ignoring a snapshot from a different log");
+        self.replay_from_start();
+    }
+
+    /// Discards the confirmed state and rebuilds it from the log.
+    pub(super) fn replay_from_start(&mut self) {
+        let cursor = Cursor::with_rules(self.confirmed.cursor.rules);
+        self.confirmed = PartitionState { cursor, ..PartitionState::default() };
+        self.replay.restart();
+        self.outputs.push(Output::Follow(0));
+    }
+
+    /// The reply to a request for a receipt, if this follower knows the ticket's number. This spares the owner the
+    /// crowd's requests after a draw.
+    ///
+    /// A number never changes, and a receipt names the log position that it describes, so it stays true even if the
+    /// owner is slightly ahead. A ticket that is unknown here, or has no number yet, may be out of date.
+    pub(super) fn followers_receipt(&self, submitted: &Submitted<T>) -> Option<Reply> {
+        let command = &submitted.request.command;
+        if !matches!(command, Command::AskReceipt { .. }) || !self.caught_up() {
+            return None;
+        }
+        let chained = self.confirmed.openings.get(&submitted.opening)?;
+        let resource = chained.resource(command);
+        matches!(resource, Resource::Receipt { number: Some(_), .. }).then(|| Reply::Done {
+            created: false,
+            resource: Box::new(resource),
+            position: self.confirmed.position,
+        })
+    }
+}

@@ -1,0 +1,159 @@
+//! One partition's writer and follower, without I/O, threads or clocks.
+//!
+//! Inputs are method calls that carry the time. Outputs are queued until the driver takes them. The rules are in
+//! `docs/writer.md`.
+//!
+//! [`Partition`] coordinates parts with private fields, and only it changes several at once. Each folder is a feature:
+//! `mod.rs` has its `impl Partition`, and every other file has one part.
+
+mod confirm;
+mod decide;
+mod eviction;
+mod following;
+mod hashing;
+mod keys;
+mod outputs;
+mod ownership;
+mod timers;
+
+use std::sync::Arc;
+
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use usher_log::Partition as PartitionId;
+use usher_log::tenure::{Cursor, Reign};
+use usher_opening::Request;
+
+use self::confirm::{Pipeline, Replies};
+use self::decide::{Backlog, RefusalCounts, WorkingSet};
+use self::eviction::EvictionQueue;
+use self::following::Replay;
+pub use self::hashing::{HashOrder, HashesFor};
+pub use self::outputs::Output;
+use self::outputs::Outputs;
+use self::ownership::Candidacy;
+use super::config::WriterConfig;
+use super::mailbox::Reply;
+use super::start;
+use super::state::PartitionState;
+
+/// These differ from the module paths because operators' log filters match on them.
+mod log_target {
+    pub(super) const DECIDE: &str = "usher_command::writer::decide";
+    pub(super) const EVICTION: &str = "usher_command::writer::rest";
+    pub(super) const HASHING: &str = "usher_command::writer::hashing";
+    pub(super) const KEYS: &str = "usher_command::writer::keys";
+    pub(super) const OWNERSHIP: &str = "usher_command::writer::ownership";
+    pub(super) const PARTITION: &str = "usher_command::writer::partition";
+    pub(super) const RESUME: &str = "usher_command::writer::resume";
+}
+
+/// A command and its caller. It is passed in a box, because it is large and moves through several queues.
+#[derive(Debug)]
+pub struct Submitted<T> {
+    /// The opening that the command is for.
+    pub opening: OpeningId,
+    /// The command.
+    pub request: Request,
+    /// When the caller stops waiting.
+    pub patience_until: Timestamp,
+    /// Where to send the reply.
+    pub reply_to: T,
+}
+
+/// One partition's state machine: the writer while this instance owns the partition, and a follower otherwise.
+#[derive(Debug)]
+pub struct Partition<T> {
+    id: PartitionId,
+    config: Arc<WriterConfig>,
+    /// The time of the latest input.
+    now: Timestamp,
+    confirmed: PartitionState,
+    replay: Replay,
+    candidacy: Candidacy,
+    /// The fencing state of the current or latest tenure.
+    reign: Reign,
+    backlog: Backlog<T>,
+    working: WorkingSet,
+    pipeline: Pipeline,
+    replies: Replies<T>,
+    refusals: RefusalCounts,
+    eviction: EvictionQueue,
+    outputs: Outputs<T>,
+}
+
+impl<T> Partition<T> {
+    /// Creates a follower that reads partition `id` from its start.
+    pub fn new(id: PartitionId, config: Arc<WriterConfig>) -> Self {
+        let rules = config.rules;
+        let cursor = Cursor::with_rules(start::cursor_rules(rules));
+        Self {
+            id,
+            config,
+            now: Timestamp(0),
+            confirmed: PartitionState { cursor, ..PartitionState::default() },
+            replay: Replay::default(),
+            candidacy: Candidacy::new(),
+            reign: Reign::with_rules(start::reign_rules(rules)),
+            backlog: Backlog::new(),
+            working: WorkingSet::default(),
+            pipeline: Pipeline::default(),
+            replies: Replies::new(),
+            refusals: RefusalCounts::default(),
+            eviction: EvictionQueue::default(),
+            outputs: Outputs::new(),
+        }
+    }
+
+    pub(super) fn id(&self) -> PartitionId {
+        self.id
+    }
+
+    /// The state after all records that this instance knows to be durable and valid.
+    pub fn state(&self) -> &PartitionState {
+        &self.confirmed
+    }
+
+    /// Runs the takeovers, timers and timeouts that are due.
+    pub fn tick(&mut self, now: Timestamp, random: u64) {
+        self.advance(now, random);
+        if self.decides() {
+            self.run_timers(now);
+            self.record_refusals(Timestamp(now.0 - self.refusal_interval_ms()), now);
+        }
+        self.time_out_commands(now);
+    }
+
+    /// When [`Partition::tick`] next has work to do.
+    pub fn next_tick(&self) -> Timestamp {
+        let mut next = self.backlog.next_timeout().min(self.replies.next_timeout());
+        if self.decides() {
+            if self.has_room() {
+                next = next.min(self.working.first_timer().map_or(Timestamp::MAX, |(due, _)| *due));
+            }
+            next = next.min(self.refusals.next_due(self.refusal_interval_ms()));
+        } else if let Some(at) = self.next_takeover() {
+            next = next.min(at);
+        }
+        next
+    }
+
+    /// Takes what the driver must do, in order.
+    pub fn take_outputs(&mut self) -> Vec<Output<T>> {
+        self.flush();
+        self.outputs.take()
+    }
+
+    /// Replies [`Reply::Unknown`] to every command that has timed out, in any queue.
+    fn time_out_commands(&mut self, now: Timestamp) {
+        while let Some(late) = self.backlog.pop_timed_out(now).or_else(|| self.replies.pop_timed_out(now)) {
+            self.outputs.push(Output::Reply(late.reply_to, Reply::Unknown));
+        }
+    }
+
+    /// Whether the limits on unconfirmed records and pending replies allow another decision.
+    fn has_room(&self) -> bool {
+        self.pipeline.len() < self.config.max_in_flight
+            && self.replies.len() < self.config.mailbox.saturating_mul(2)
+    }
+}

@@ -1,0 +1,130 @@
+//! Instructions for the driver.
+
+use std::collections::BTreeMap;
+
+use usher_events::event::Beacon;
+use usher_events::ids::OpeningId;
+use usher_log::record::{Offset, Record};
+
+use super::HashOrder;
+use crate::presence::Change;
+use crate::writer::{Owner, Reply};
+
+/// What the driver must do.
+#[derive(Debug)]
+pub enum Output<T> {
+    /// Append these records, in this order, after all earlier ones.
+    Append(Vec<Record>),
+    /// Reply to a caller.
+    Reply(T, Reply),
+    /// Read the partition from this offset, and pass the records to [`followed`](super::Partition::followed).
+    Follow(Offset),
+    /// Stop reading: the writer already knows the records that it appends.
+    Unfollow,
+    /// Run this job on another thread, and pass the result to [`hashed`](super::Partition::hashed).
+    Hash(Box<HashOrder>),
+    /// Tell the command router who owns the partition now.
+    Owner(Owner),
+    /// Report the error that prevents this instance from owning the partition, or clear it.
+    Fault(Option<String>),
+    /// Publish which openings wait for a beacon round.
+    Beacons(Vec<(OpeningId, Beacon)>),
+    /// Pass the changes of durable events up to this position to presence. Precedes the replies to their commands.
+    Changed(Vec<Change>, Offset),
+}
+
+/// The queue of outputs. It remembers the status that the driver was last given, so that only changes are sent.
+#[derive(Debug)]
+pub(super) struct Outputs<T> {
+    queue: Vec<Output<T>>,
+    following: bool,
+    owner: Owner,
+    error: Option<String>,
+    beacons: BTreeMap<OpeningId, Beacon>,
+}
+
+impl<T> Outputs<T> {
+    pub(super) fn new() -> Self {
+        let queue = vec![Output::Follow(0)];
+        Self { queue, following: true, owner: Owner::Nobody, error: None, beacons: BTreeMap::new() }
+    }
+
+    pub(super) fn push(&mut self, output: Output<T>) {
+        self.queue.push(output);
+    }
+
+    pub(super) fn take(&mut self) -> Vec<Output<T>> {
+        std::mem::take(&mut self.queue)
+    }
+
+    /// Replaces the initial instruction to read from offset 0.
+    pub(super) fn start_at(&mut self, offset: Offset) {
+        self.queue = vec![Output::Follow(offset)];
+    }
+
+    /// Starts reading at `offset`, unless the driver is reading already.
+    pub(super) fn follow(&mut self, offset: Offset) {
+        if !std::mem::replace(&mut self.following, true) {
+            self.push(Output::Follow(offset));
+        }
+    }
+
+    pub(super) fn unfollow(&mut self) {
+        self.following = false;
+        self.push(Output::Unfollow);
+    }
+
+    pub(super) fn is_following(&self) -> bool {
+        self.following
+    }
+
+    pub(super) fn set_owner(&mut self, owner: &Owner) {
+        if *owner != self.owner {
+            self.owner = owner.clone();
+            self.push(Output::Owner(owner.clone()));
+        }
+    }
+
+    pub(super) fn is_owned_elsewhere(&self) -> bool {
+        matches!(self.owner, Owner::Other(_))
+    }
+
+    /// Sets the error that prevents ownership. Returns whether it changed.
+    pub(super) fn set_error(&mut self, error: Option<String>) -> bool {
+        let changed = error != self.error;
+        if changed {
+            self.error.clone_from(&error);
+            self.push(Output::Fault(error));
+        }
+        changed
+    }
+
+    /// Sets the beacon round that `opening` waits for, if any.
+    pub(super) fn set_beacon(&mut self, opening: &OpeningId, awaited: Option<&Beacon>) {
+        let before = match awaited {
+            Some(beacon) => self.beacons.insert(opening.clone(), beacon.clone()),
+            None => self.beacons.remove(opening),
+        };
+        if before.as_ref() != awaited {
+            self.publish_beacons();
+        }
+    }
+
+    /// Publishes the awaited rounds of all openings, at the start of a tenure.
+    pub(super) fn replace_beacons(&mut self, awaited: BTreeMap<OpeningId, Beacon>) {
+        self.beacons = awaited;
+        self.publish_beacons();
+    }
+
+    /// Withdraws the awaited rounds at the end of a tenure, because another instance may own the partition now.
+    pub(super) fn clear_beacons(&mut self) {
+        if !self.beacons.is_empty() {
+            self.replace_beacons(BTreeMap::new());
+        }
+    }
+
+    fn publish_beacons(&mut self) {
+        let awaited = self.beacons.iter().map(|(opening, beacon)| (opening.clone(), beacon.clone()));
+        self.queue.push(Output::Beacons(awaited.collect()));
+    }
+}

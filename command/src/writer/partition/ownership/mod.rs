@@ -1,0 +1,192 @@
+//! Partition ownership: taking over, starting to serve, and ending a tenure.
+
+mod candidacy;
+
+use tracing::{debug, error, warn};
+use usher_events::event::{Event, WriterClaimed};
+use usher_events::time::Timestamp;
+use usher_log::record::{Offset, Record};
+use usher_log::tenure;
+
+pub(super) use self::candidacy::Candidacy;
+use super::log_target::{OWNERSHIP, PARTITION};
+use super::{Output, Partition};
+use crate::writer::{Owner, Reply, Takeover, start};
+
+impl<T> Partition<T> {
+    /// Whether this instance owns the partition and decides its commands.
+    pub fn serving(&self) -> bool {
+        self.reign.serving()
+    }
+
+    /// Takes the partition over if `wanted`. Otherwise stops deciding at once, whether or not a successor exists.
+    pub fn want(&mut self, wanted: bool, now: Timestamp, random: u64) {
+        if !wanted && self.decides() {
+            self.now = now;
+            self.record_refusals(now, now);
+        }
+        self.candidacy.set_wanted(wanted);
+        self.announce_owner();
+        self.advance(now, random);
+        self.decide_waiting(now);
+    }
+
+    /// Keeps deciding until another instance takes the partition over, so that no command waits meanwhile, and
+    /// starts no further takeover.
+    pub fn retire(&mut self) {
+        self.candidacy.set_retiring(true);
+        self.announce_owner();
+    }
+
+    /// Follows the consumer group's assignment: takes the partition over if it is `assigned` to this instance, and
+    /// otherwise [retires](Self::retire) from it.
+    pub fn assign(&mut self, assigned: bool, now: Timestamp, random: u64) {
+        if assigned {
+            self.candidacy.set_retiring(false);
+            self.want(true, now, random);
+        } else {
+            self.retire();
+        }
+    }
+
+    /// Checks the log's end offset. Records beyond those that this writer sent mean that another writer has taken over.
+    pub fn end_seen(&mut self, end: Offset, now: Timestamp, random: u64) {
+        let expected = self.reign.epoch().map(|epoch| epoch + self.reign.sent() + 1);
+        if self.serving() && expected.is_some_and(|expected| end > expected) {
+            warn!(target: PARTITION, partition = self.id, end, "another writer has taken the partition over");
+            self.end_tenure(now);
+            self.advance(now, random);
+        }
+    }
+
+    /// Whether new commands are decided. A writer that gives the partition up only finishes what is in flight, because
+    /// it would otherwise never become idle.
+    pub(super) fn decides(&self) -> bool {
+        self.candidacy.is_wanted() && self.serving()
+    }
+
+    /// When to send the next takeover, if one is needed and possible.
+    pub(super) fn next_takeover(&self) -> Option<Timestamp> {
+        self.candidacy.next_attempt().filter(|_| !self.reign.active() && self.caught_up())
+    }
+
+    /// Starts a takeover that is due, or ends an unwanted tenure once nothing is in flight.
+    pub(super) fn advance(&mut self, now: Timestamp, random: u64) {
+        self.now = now;
+        if self.next_takeover().is_some_and(|at| now >= at) {
+            self.take_over(now, random);
+        }
+        if !self.candidacy.is_wanted() && self.serving() && self.pipeline.is_empty() {
+            debug!(target: OWNERSHIP, partition = self.id, "handing the partition over");
+            self.end_tenure(now);
+        }
+    }
+
+    fn take_over(&mut self, now: Timestamp, random: u64) {
+        if let Err(fault) = start::check_draw_keys(&self.confirmed, &self.config.draw_keys) {
+            if self.outputs.set_error(Some(fault.to_string())) {
+                error!(
+                    target: OWNERSHIP, partition = self.id, %fault,
+                    "the partition accepts no commands: restore the original draw key, in draw.keys or as `draw.key`"
+                );
+            }
+            return self.candidacy.back_off(now, random);
+        }
+        let stamp = self.reign.take_over(self.candidacy.attempt(now, random));
+        let takeover = WriterClaimed {
+            at: now,
+            address: self.config.address.clone(),
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            partitions: self.config.partitions,
+        };
+        match Record::of_writer(stamp, &Event::WriterClaimed(takeover)) {
+            Ok(record) => self.outputs.push(Output::Append(vec![record])),
+            Err(fault) => {
+                error!(target: OWNERSHIP, partition = self.id, %fault, "cannot encode a takeover record");
+            }
+        }
+    }
+
+    /// Handles the delivery report of this instance's takeover.
+    pub(super) fn takeover_landed(&mut self, offset: Offset, now: Timestamp) {
+        let tenure = tenure::named(self.reign.drawn(), offset);
+        debug!(target: OWNERSHIP, partition = self.id, tenure, offset, "took the partition over");
+        self.serve_if_ready(now);
+    }
+
+    /// Handles a takeover record that was read from the log.
+    pub(super) fn takeover_folded(&mut self, appended_at: Timestamp, now: Timestamp, random: u64) {
+        if self.foreign_takeover().is_some() {
+            self.candidacy.defer_to_other(appended_at, now, random);
+        }
+    }
+
+    /// The newest takeover in the log, unless it is this instance's latest attempt.
+    fn foreign_takeover(&self) -> Option<&Takeover> {
+        self.confirmed.takeover.as_ref().filter(|takeover| takeover.drew != self.reign.drawn())
+    }
+
+    /// Starts serving if this instance's takeover is the last folded record and the clocks agree.
+    pub(super) fn serve_if_ready(&mut self, now: Timestamp) {
+        if !self.reign.folded(self.confirmed.position, &self.confirmed.cursor) {
+            return;
+        }
+        let takeover = self.confirmed.takeover.as_ref();
+        let skew = takeover.map_or(0, |takeover| self.candidacy.clock_skew_ms(takeover.appended_at, now));
+        if skew > start::MAX_CLOCK_SKEW_MS {
+            let fault = "clock skew between this instance and the log is too large";
+            if self.outputs.set_error(Some(fault.to_owned())) {
+                error!(target: OWNERSHIP, partition = self.id, skew_ms = skew, fault, "not serving");
+            }
+            return self.end_tenure(now);
+        }
+        self.outputs.set_error(None);
+        self.pipeline.start(self.candidacy.succeed());
+        self.outputs.unfollow();
+        let openings = &self.confirmed.openings;
+        for (opening, chained) in openings {
+            self.working.set_timer(opening, chained.opening.next_due(now.max(chained.last_at)));
+        }
+        let beacons = openings.iter().filter_map(|(opening, chained)| {
+            chained.opening.awaited_beacon().map(|beacon| (opening.clone(), beacon.clone()))
+        });
+        self.outputs.replace_beacons(beacons.collect());
+        self.eviction.request_scan();
+        debug!(target: OWNERSHIP, partition = self.id, openings = openings.len(), "serving the partition");
+        self.announce_owner();
+        self.decide_waiting(now);
+    }
+
+    /// Discards everything that is not durable. Commands whose callers are still waiting are decided again, in a later
+    /// tenure or by another instance.
+    pub(super) fn end_tenure(&mut self, now: Timestamp) {
+        self.reign.end();
+        if !self.config.rules.latch {
+            return;
+        }
+        self.working.clear();
+        self.pipeline.clear();
+        self.backlog.requeue(self.replies.abandon());
+        self.outputs.clear_beacons();
+        self.outputs.follow(self.confirmed.position);
+        self.announce_owner();
+        self.time_out_commands(now);
+    }
+
+    /// Publishes the owner. If it is another instance, redirects the waiting commands to it.
+    pub(super) fn announce_owner(&mut self) {
+        let owner = match self.foreign_takeover() {
+            _ if self.serving() => Owner::Me,
+            Some(takeover) if self.candidacy.next_attempt().is_none() => {
+                Owner::Other(takeover.event.address.as_str().into())
+            }
+            _ => Owner::Nobody,
+        };
+        self.outputs.set_owner(&owner);
+        if matches!(owner, Owner::Other(_)) {
+            while let Some(submitted) = self.backlog.pop_front() {
+                self.outputs.push(Output::Reply(submitted.reply_to, Reply::Elsewhere(owner.clone())));
+            }
+        }
+    }
+}

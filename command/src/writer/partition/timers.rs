@@ -1,0 +1,107 @@
+//! Commands that the writer issues itself: the openings' timers and the refusal counts.
+
+use tracing::error;
+use usher_events::ids::OpeningId;
+use usher_events::time::Timestamp;
+use usher_opening::{Command, Decision, Due, Request};
+
+use super::Partition;
+use super::decide::NotSent;
+use super::hashing::Hashes;
+use super::log_target::DECIDE;
+
+/// The delay before a timer is retried whose event cannot be appended now.
+const RETRY_MS: i64 = 1_000;
+/// The most timers of one opening that are decided in one pass.
+const TIMERS_AT_ONCE: usize = 1_024;
+/// How often refusal counts are recorded.
+const REFUSAL_INTERVAL_MS: i64 = 60_000;
+/// The same while retiring, because counts that are not recorded before the takeover are lost.
+const RETIRING_REFUSAL_INTERVAL_MS: i64 = 500;
+
+impl<T> Partition<T> {
+    /// Decides the due timers of all openings.
+    pub(super) fn run_timers(&mut self, now: Timestamp) {
+        while self.has_room()
+            && let Some((_, opening)) = self.working.first_timer().filter(|(due, _)| *due <= now).cloned()
+            && self.run_due(&opening, now)
+        {}
+        self.release_replies();
+    }
+
+    /// Decides the due timers of `opening`, each as its own event. Returns false if it stopped at
+    /// [`TIMERS_AT_ONCE`]; the rest follow at the next tick.
+    pub(super) fn run_due(&mut self, opening: &OpeningId, now: Timestamp) -> bool {
+        if self.backlog.is_hashing(opening) {
+            self.working.set_timer(opening, None);
+            return true;
+        }
+        // Fast path: the due time was computed after the last event, and nearly always lies ahead.
+        let at = now.max(self.working_copy(opening).last_at);
+        if self.working.timer(opening).is_some_and(|due| due > at) {
+            return true;
+        }
+        for _ in 0..TIMERS_AT_ONCE {
+            let chained = self.working_copy(opening);
+            let at = now.max(chained.last_at);
+            let command = match chained.opening.due(at) {
+                None => {
+                    let due = chained.opening.next_due(at);
+                    self.working.set_timer(opening, due);
+                    return true;
+                }
+                Some(Due::Decide(command)) => command,
+                Some(Due::Random(command)) => command(rand::random()),
+                Some(Due::Hash(job)) => match self.hash(opening, job) {
+                    Hashes::Ready(command) => *command,
+                    Hashes::Pending | Hashes::KeyMissing => {
+                        self.working.set_timer(opening, None);
+                        return true;
+                    }
+                },
+            };
+            if !self.decide_timer(opening, command, now) {
+                return true;
+            }
+        }
+        false
+    }
+
+    /// Decides one timer's command. Returns whether an event was appended.
+    pub(super) fn decide_timer(&mut self, opening: &OpeningId, command: Command, now: Timestamp) -> bool {
+        let chained = self.working_copy(opening);
+        let now = now.max(chained.last_at);
+        let due = chained.opening.due_at(&command, now).unwrap_or(now);
+        let request = Request::of_timer(opening, command, due, now);
+        match chained.opening.decide(&request) {
+            Ok(Decision::Accepted(event)) => match self.append(opening, &request, event) {
+                Ok(()) => true,
+                Err(NotSent::Failed) => false,
+                Err(NotSent::TooLarge { .. } | NotSent::TooNew) => {
+                    self.working.set_timer(opening, Some(Timestamp(now.0 + RETRY_MS)));
+                    false
+                }
+            },
+            other => {
+                let timer = request.command.name();
+                error!(target: DECIDE, %opening, timer, outcome = ?other, "a due timer did nothing");
+                self.working.set_timer(opening, None);
+                false
+            }
+        }
+    }
+
+    pub(super) fn refusal_interval_ms(&self) -> i64 {
+        if self.candidacy.is_retiring() { RETIRING_REFUSAL_INTERVAL_MS } else { REFUSAL_INTERVAL_MS }
+    }
+
+    /// Appends an event for each refusal count that started at or before `cutoff`.
+    pub(super) fn record_refusals(&mut self, cutoff: Timestamp, now: Timestamp) {
+        while let Some((opening, command)) = self.refusals.take(cutoff) {
+            // The opening may have been archived since.
+            if self.knows(&opening) && self.reload(&opening, now) {
+                self.decide_timer(&opening, command, now);
+            }
+        }
+    }
+}
