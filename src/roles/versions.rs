@@ -32,7 +32,8 @@ pub(super) async fn heed(
         let found = members.borrow_and_update().clone();
         if let Some(found) = found {
             format.store(found.format, Ordering::Relaxed);
-            let why = (found.format < formats::NEWEST).then(|| older(&found));
+            // An empty group has the oldest format too, but only because this instance has not joined it.
+            let why = (found.count > 0 && found.format < formats::NEWEST).then(|| older(&found));
             match &why {
                 Some(why) if said.as_ref() != Some(why) => {
                     warn!(why, "instances are running different versions");

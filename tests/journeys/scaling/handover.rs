@@ -86,6 +86,7 @@ async fn an_instance_that_the_group_refuses_is_not_ready_and_names_the_setting()
     until("the refusal", async || {
         refused.readiness().await.is_some_and(|readiness| {
             assert_eq!(readiness["ready"], false, "it could not take over from the other instance");
+            assert!(!readiness.to_string().contains("an older usher"), "{readiness}");
             readiness["parts"]["writer"].to_string().contains("`kafka.session_timeout_ms` must be between")
         })
     })
