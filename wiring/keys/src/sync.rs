@@ -102,12 +102,16 @@ impl Registrar {
         }
     }
 
+    /// Returns the log's key changes, if this role reads the log and has caught up.
+    fn learn_from_log(&self) -> Option<LoggedKeys> {
+        let logged = self.writing.as_ref()?.logged()?;
+        self.learn(&logged.changes.iter().cloned().collect(), logged.is_complete);
+        Some(logged)
+    }
+
     /// Merges all copies once, and returns the result.
     pub async fn sync(&self) -> Result<Register, Unavailable> {
-        let logged = self.writing.as_ref().and_then(Writing::logged);
-        if let Some(logged) = &logged {
-            self.learn(&logged.changes.iter().cloned().collect(), logged.is_complete);
-        }
+        let logged = self.learn_from_log();
         let stored = timeout(STORE_TIMEOUT, self.store.read()).await??;
         // A store has no register until one has been merged with the log.
         let is_complete = if self.writing.is_some() { logged.is_some() } else { stored.is_some() };
@@ -158,8 +162,12 @@ impl Registrar {
     /// Synchronises once, and reports the outcome. A sale goes on without the database, so only
     /// an unread log makes an instance unready.
     pub async fn poll(&self, readiness: &Readiness) -> Result<(), Unavailable> {
-        let awaits_log = self.writing.as_ref().is_some_and(|writing| writing.logged().is_none());
+        let mut awaits_log = self.writing.as_ref().is_some_and(|writing| writing.logged().is_none());
         let synced = self.sync().await.map(drop);
+        // The log may have been read while the store timed out.
+        if awaits_log && synced.is_err() {
+            awaits_log = self.learn_from_log().is_none();
+        }
         let refusing = "API keys get 503 until the revocations are loaded";
         match &synced {
             _ if self.known().is_complete => readiness.set("keys", Ok(())),
