@@ -45,7 +45,7 @@ impl<T> Partition<T> {
                         "cannot evict closed openings to disk; keeping them in memory"
                     );
                 }
-                return;
+                break;
             }
             self.eviction.note_success();
             changes.push(Change { opening, what: vec![What::Rests] });
