@@ -33,7 +33,7 @@ fn every_metric_says_what_it_is(metrics: &str) {
         lines.map(ToOwned::to_owned).collect()
     };
     assert!(!names("# TYPE ").is_empty(), "{metrics}");
-    assert_eq!(names("# HELP "), names("# TYPE "), "each has a text in src/roles/metrics.rs");
+    assert_eq!(names("# HELP "), names("# TYPE "), "each has a text in wiring/runtime/src/metrics.rs");
 }
 
 fn serve(dir: &tempfile::TempDir) -> Process {
