@@ -1,0 +1,41 @@
+// @ts-check
+// Finds the URLs of all files that the pages can request. To record those of a release:
+//
+//     PAGES_BINARY=$(.ci/released COMMIT) node web/tests/releases/page-urls.mjs > web/tests/releases/COMMIT.txt
+
+import assert from "node:assert/strict";
+import { fileURLToPath } from "node:url";
+import { Service } from "../service.mjs";
+
+const PAGES = ["/", "/console", "/openings/concert"];
+/** Static and dynamic imports, and absolute paths: links in HTML, and service workers. */
+const REFERENCE = /(?:from |import ?\(?)["`](\.\.?\/[^"`]+)["`]|"(\/web\/[^"]+)"/g;
+
+/** The paths that the file at `url` refers to. @param {URL} url @param {string} text */
+function references(url, text) {
+  // Type annotations have imports that no browser follows.
+  const code = text.replace(/\/\*\*.*?\*\//gs, "");
+  const tags = [...(code.match(/const LANGUAGES = \{.*\}/)?.[0] ?? "").matchAll(/(\w+): /g)].map(([, tag]) => tag);
+  return [...code.matchAll(REFERENCE)]
+    .map(([, relative, absolute]) => relative ?? absolute)
+    .flatMap((path) => (path.includes("${tag}") ? tags.map((tag) => path.replace("${tag}", tag)) : [path]))
+    .map((path) => new URL(path, url).pathname);
+}
+
+/** Follows every reference from the pages of the instance at `base`, and returns the sorted paths.
+ * @param {string} base */
+export async function pageUrls(base) {
+  const paths = new Set(PAGES);
+  for (const path of paths) {
+    const url = new URL(path, base);
+    const response = await fetch(url);
+    assert.equal(response.status, 200, path);
+    for (const reference of references(url, await response.text())) paths.add(reference);
+  }
+  return [...paths].sort();
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const service = await Service.start();
+  console.log((await pageUrls(service.base).finally(() => service.stop())).join("\n"));
+}

@@ -1,0 +1,42 @@
+// @ts-check
+// During a rolling release, a page from either release may load any of its files from the other.
+// Each COMMIT.txt in this folder lists the URLs that the pages of that release request (see page-urls.mjs).
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { basename } from "node:path";
+import { after, before, test } from "node:test";
+import { Service } from "../service.mjs";
+import { pageUrls } from "./page-urls.mjs";
+
+const FOLDER = new URL(".", import.meta.url);
+const RELEASES = readdirSync(FOLDER).filter((name) => name.endsWith(".txt")).map((name) => basename(name, ".txt"));
+assert.notDeepEqual(RELEASES, []);
+
+/** @type {Service} */
+let service;
+before(async () => { service = await Service.start(); });
+after(() => service?.stop());
+
+/** Every release serves its own files under any hash. @param {string} path */
+const withoutHash = (path) => path.replace(/^\/web\/v-\w+\//, "/web/v-HASH/");
+
+for (const release of RELEASES) {
+  const released = readFileSync(new URL(`${release}.txt`, FOLDER), "utf8").trim().split("\n");
+
+  test(`this build serves every URL that the pages of ${release} request`, async () => {
+    const missing = [];
+    for (const path of released) {
+      const response = await fetch(service.base + path);
+      await response.arrayBuffer();
+      if (!response.ok) missing.push(path);
+    }
+    assert.deepEqual(missing, [], "a renamed file needs `@served-as`; see src/pages/urls.rs");
+  });
+
+  test(`the pages of this build request only URLs that ${release} serves`, async () => {
+    const served = new Set(released.map(withoutHash));
+    const requested = await pageUrls(service.base);
+    assert.deepEqual(requested.filter((path) => !served.has(withoutHash(path))), []);
+  });
+}
