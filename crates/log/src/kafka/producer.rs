@@ -8,7 +8,7 @@
 //!
 //! librdkafka's idempotent producer sends nothing while five records of a partition are unacknowledged, and its
 //! broker thread spins for as long as it has records that it may not send. So records wait in our backlog instead,
-//! and librdkafka gets a partition's next batch when it has returned the last. A crowd's batches are also paced.
+//! and librdkafka gets a partition's next batch when it has returned the last.
 
 mod backlog;
 
@@ -38,9 +38,6 @@ const QUEUE_RECORDS: usize = 100_000;
 const QUEUE_BYTES: usize = 256 * 1024 * 1024;
 /// How often the poller checks for expired records and for shutdown.
 const POLL: Duration = Duration::from_millis(250);
-/// The time between a crowd's batches. Each batch wakes the brokers, every follower and every projection, which costs
-/// about as much CPU time as ten joins.
-const CROWD_BATCH_INTERVAL: Duration = Duration::from_millis(10);
 
 /// How a producer must be configured for the protocol.
 pub(super) fn config(config: &KafkaConfig) -> ClientConfig {
@@ -78,7 +75,7 @@ impl PartitionProducer {
         let (polled, state, timeout) = (Arc::clone(&producer), Arc::clone(&shared), config.message_timeout);
         let poller = std::thread::Builder::new().name("usher-poller".to_owned()).spawn(move || {
             while !state.stopping.load(Ordering::Relaxed) {
-                polled.poll(if state.tick() { CROWD_BATCH_INTERVAL } else { POLL });
+                polled.poll(POLL);
                 // As in librdkafka, zero means no timeout.
                 if !timeout.is_zero() {
                     state.expire(timeout);
@@ -154,7 +151,7 @@ impl Shared {
         self.backlogs.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Hands librdkafka the partition's next batch, if it is due.
+    /// Hands librdkafka the partition's next batch, if it has returned the last.
     fn dispatch(&self, partition: Partition, backlog: &mut Backlog, reports: &mut Reports) {
         let producer = self.producer.get().and_then(Weak::upgrade);
         backlog.dispatch(reports, |index, Message { record, headers }| {
@@ -175,17 +172,6 @@ impl Shared {
                 not_sent(&error)
             })
         });
-    }
-
-    /// Sends the batches that were paced. Returns whether any partition is still crowded.
-    fn tick(&self) -> bool {
-        let (mut reports, mut is_crowded) = (Reports::default(), false);
-        for (partition, backlog) in self.backlogs().iter_mut() {
-            is_crowded |= backlog.tick();
-            self.dispatch(*partition, backlog, &mut reports);
-        }
-        reports.deliver();
-        is_crowded
     }
 
     fn settle(&self, partition: Partition, index: usize, outcome: Result<Offset, AppendError>) {

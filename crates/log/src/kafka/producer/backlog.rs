@@ -17,16 +17,6 @@ use crate::{AppendError, Partition, Report, ReportSink};
 const BATCH_BYTES: usize = 900_000;
 /// An upper bound for a record's key, framing and header fields other than the actor.
 const OVERHEAD_BYTES: usize = 256;
-/// A batch of this many records shows that a crowd is appending.
-const CROWD_RECORDS: usize = 4;
-
-/// Limits a crowd to one batch per [`Backlog::tick`].
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Pacing {
-    Off,
-    BatchDue,
-    BatchSent,
-}
 
 /// A record with its Kafka headers.
 pub(super) struct Message {
@@ -98,9 +88,6 @@ pub(super) struct Backlog {
     reported: usize,
     /// How many records of the batch librdkafka still holds, reported or not.
     held: usize,
-    pacing: Pacing,
-    /// The most records that librdkafka has held since the last tick.
-    most_held: usize,
 }
 
 impl Backlog {
@@ -113,8 +100,6 @@ impl Backlog {
             batch: Vec::new(),
             reported: 0,
             held: 0,
-            pacing: Pacing::Off,
-            most_held: 0,
         }
     }
 
@@ -139,16 +124,8 @@ impl Backlog {
         }
     }
 
-    /// Allows the next batch. Returns whether the one after it will wait for another tick, which must then come soon.
-    pub(super) fn tick(&mut self) -> bool {
-        let is_crowded = std::mem::replace(&mut self.most_held, self.held) >= CROWD_RECORDS;
-        self.pacing = if is_crowded { Pacing::BatchDue } else { Pacing::Off };
-        is_crowded
-    }
-
-    /// Passes the next batch to `send`, unless librdkafka still holds a part of the last one, or the batch is not
-    /// full and must wait for a tick. `send` also gets each record's index for [`Self::settle`]. A record that it
-    /// refuses takes the rest of its burst with it.
+    /// Passes the next batch to `send`, unless librdkafka still holds a part of the last one. `send` also gets each
+    /// record's index for [`Self::settle`]. A record that it refuses takes the rest of its burst with it.
     pub(super) fn dispatch(
         &mut self,
         reports: &mut Reports,
@@ -159,11 +136,6 @@ impl Backlog {
         }
         self.batch.clear();
         self.reported = 0;
-        match self.pacing {
-            Pacing::BatchSent if self.queued_bytes < BATCH_BYTES => return,
-            Pacing::BatchDue if self.queued_records > 0 => self.pacing = Pacing::BatchSent,
-            _ => {}
-        }
         let mut bytes = 0;
         while let Some(burst) = self.queue.front_mut() {
             let Some(message) = burst.messages.pop_front() else {
@@ -182,7 +154,6 @@ impl Backlog {
                 Ok(()) => {
                     self.batch.push(Sent { stamp, sink, appended_at: burst.appended_at, outcome: None });
                     self.held += 1;
-                    self.most_held = self.most_held.max(self.held);
                 }
                 Err(error) => {
                     reports.add(&sink, self.partition, stamp, Err(error.clone()));
@@ -316,42 +287,6 @@ mod tests {
                 Err(AppendError::Unknown(_)) => (report.n, "unknown"),
             };
             self.reports.0.drain(..).flat_map(|(_, reports)| reports).map(name).collect()
-        }
-    }
-
-    /// A backlog that has sent ranks 1 to 8 in two batches, and now waits for a tick.
-    fn crowded() -> Fixture {
-        let mut log = Fixture::new();
-        for ranks in [1..5, 5..9] {
-            assert_eq!(log.backlog.tick(), ranks.start > 1);
-            log.append(0, ranks);
-            assert_eq!(log.dispatch().len(), 4);
-            log.acknowledge(0..4);
-        }
-        log
-    }
-
-    #[test]
-    fn a_crowd_sends_one_batch_per_tick_unless_a_batch_is_full() {
-        let mut log = crowded();
-        log.append(0, 9..11);
-        assert_eq!(log.dispatch(), [0; 0]);
-        assert!(log.backlog.tick());
-        assert_eq!(log.dispatch(), [9, 10]);
-        log.acknowledge(0..2);
-        log.append_sized(0, 11..12, BATCH_BYTES);
-        assert_eq!(log.dispatch(), [11]);
-    }
-
-    #[test]
-    fn single_records_do_not_wait_for_a_tick_once_the_crowd_has_gone() {
-        let mut log = crowded();
-        assert!(log.backlog.tick());
-        assert!(!log.backlog.tick());
-        for n in 9..12 {
-            log.append(0, n..n + 1);
-            assert_eq!(log.dispatch(), [n]);
-            log.acknowledge(0..1);
         }
     }
 
