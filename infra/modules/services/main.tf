@@ -33,7 +33,7 @@ resource "aws_ecs_task_definition" "role" {
     cpu_architecture        = var.architecture
   }
 
-  # A chain's snapshots take 9 GB, and are on disk up to three times: as downloaded, as last written, and while written.
+  # A chain's snapshots take 15 GB, and are on disk up to three times: as downloaded, as last written, and while written.
   dynamic "ephemeral_storage" {
     for_each = each.key == "command" ? [50] : []
     content {
