@@ -118,7 +118,7 @@ async fn heard(writers: &Writers, opening: &OpeningId, ticket: &Ticket) -> Heard
     let (position, heard) = match writers.heartbeat(opening, ticket) {
         Some((position, Ok(Some(here)))) => (position, Ok(here)),
         Some((position, Err(refusal))) => (position, Err(refusal)),
-        // The opening is at rest.
+        // The opening is evicted, or its partition is being handed over.
         Some((_, Ok(None))) => match writers.ask(opening, Command::AskTicket { ticket: *ticket }).await {
             Reply::Done { resource, position, .. } => match *resource {
                 Resource::There { state, next_in_s } => (position, Ok(Here::new(state, next_in_s))),

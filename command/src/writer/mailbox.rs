@@ -1,5 +1,6 @@
 //! Where commands come in: a bounded number per partition and priority, refused early.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -122,6 +123,8 @@ struct Mailbox {
     inbox: Sender,
     permits: ByPriority<Arc<Semaphore>>,
     owner: watch::Sender<Owner>,
+    /// The group has assigned the partition elsewhere, so another instance may already own it.
+    is_retiring: AtomicBool,
     fault: Mutex<Option<String>>,
     beacons: watch::Sender<Vec<(OpeningId, Beacon)>>,
 }
@@ -139,6 +142,7 @@ impl Writers {
             inbox,
             permits: ByPriority::new(|| Arc::new(Semaphore::new(config.mailbox))),
             owner: watch::Sender::new(Owner::Nobody),
+            is_retiring: AtomicBool::new(false),
             fault: Mutex::default(),
             beacons: watch::Sender::default(),
         };
@@ -301,7 +305,21 @@ impl Writers {
         opening: &OpeningId,
         ticket: &Ticket,
     ) -> Option<(Offset, Result<Option<Here>, Refusal>)> {
-        self.shared.presence.heartbeat(self.partition_of(opening), opening, ticket)
+        let partition = self.partition_of(opening);
+        let is_retiring = self.mailbox(partition)?.is_retiring.load(Ordering::Relaxed);
+        Some(match self.shared.presence.heartbeat(partition, opening, ticket)? {
+            // A successor may have accepted the join. The writer proves its ownership before it refuses.
+            (position, Err(Refusal::UnknownTicket | Refusal::UnknownOpening)) if is_retiring => {
+                (position, Ok(None))
+            }
+            heard => heard,
+        })
+    }
+
+    pub(super) fn set_retiring(&self, partition: PartitionId, is_retiring: bool) {
+        if let Some(mailbox) = self.mailbox(partition) {
+            mailbox.is_retiring.store(is_retiring, Ordering::Relaxed);
+        }
     }
 
     /// A visitor who showed their secret sends a command of another kind.

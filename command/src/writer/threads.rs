@@ -121,7 +121,9 @@ impl WriterThreads {
     /// another has taken it over.
     pub fn assign(&self, assigned: &[PartitionId]) {
         for (partition, inbox) in (0..).zip(&self.inboxes) {
-            drop(inbox.send(Input::Assign(partition, assigned.contains(&partition))));
+            let is_assigned = assigned.contains(&partition);
+            drop(inbox.send(Input::Assign(partition, is_assigned)));
+            self.writers.set_retiring(partition, !is_assigned);
         }
     }
 

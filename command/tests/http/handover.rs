@@ -36,3 +36,17 @@ async fn no_join_or_heartbeat_fails_on_any_instance_while_a_partition_moves() {
     until(|| new.writers().owned() == PARTITIONS as usize).await;
     assert_eq!(old.send(&join(&visitor('c'))).await.expect(201)["number"], 603);
 }
+
+#[tokio::test]
+async fn a_retiring_owner_proves_its_ownership_before_it_calls_a_heartbeats_ticket_unknown() {
+    let log = usher_log::simulated::SimulatedLog::new(PARTITIONS);
+    let records = || (0..PARTITIONS).map(|partition| log.end_of(partition)).sum::<u64>();
+    let old = serve(&log, 0).await;
+    old.own_everything().await;
+    old.open().await;
+    old.assign(&[]);
+
+    let before = records();
+    old.send(&present(&visitor('a'))).await.problem(404, "unknown-ticket");
+    assert!(records() > before, "only a confirmed record shows that no successor has accepted the join");
+}
