@@ -185,7 +185,7 @@ async fn a_standby_and_a_torn_copy_take_over() {
 
 #[tokio::test]
 async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::loading().await;
     let [bulk, rest, back] = blocks(BACKUP, "Moving from `serve` to Kafka");
     let (mut site, place) = (Site::new(), Deployment::new().await);
     let usher = site.serve().await;
@@ -206,7 +206,7 @@ async fn tickets_and_keys_move_from_serve_to_kafka_and_back() {
 
 #[tokio::test]
 async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::loading().await;
     let [back_up, restore] = blocks(BACKUP, "Backing up Kafka");
     let place = Deployment::new().await;
     let mut site = Site::over(&place);
@@ -239,7 +239,7 @@ async fn a_deleted_topic_is_restored_with_the_old_views_or_with_nothing_left() {
 
 #[tokio::test]
 async fn the_roles_recover_from_a_misconfigured_topic_and_lost_views() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::loading().await;
     let place = Deployment::new().await;
     let mut site = Site::over(&place);
     site.run("usher migrate");

@@ -33,7 +33,7 @@ async fn replace_operator(instance: &Process) -> String {
 
 #[tokio::test]
 async fn a_revocation_survives_an_unreachable_and_a_new_database() {
-    let _permit = machine::beside_others().await;
+    let _permit = machine::loading().await;
     let mut site = Site::over(&Deployment::new().await);
     site.run("usher migrate");
     let roles = site.roles().await;
