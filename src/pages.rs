@@ -295,7 +295,7 @@ mod tests {
         router(&Pages::default()).oneshot(request).await.unwrap()
     }
 
-    /// What stands between `before` and the next quote.
+    /// The text between each occurrence of `before` and the next double quote.
     fn quoted<'a>(text: &'a str, before: &'a str) -> impl Iterator<Item = &'a str> {
         text.split(before).skip(1).filter_map(|rest| rest.split('"').next())
     }

@@ -56,9 +56,9 @@ pub struct WriterConfig {
     pub hash_inline: usize,
     /// Where snapshots are, if any are taken.
     pub snapshots: Option<Snapshots>,
-    /// Where closed openings are that nobody asks for; without one, in memory.
+    /// The file that idle closed openings are evicted to. If `None`, they stay in memory.
     pub shelf: Option<Shelf>,
-    /// Records that stay without effect, by an operator's word.
+    /// Records that an operator has told the writers to skip.
     pub pass_over: BTreeSet<LogLocation>,
     /// The newest format that all instances read, which may change: nothing is
     /// written in a newer one. See [`usher_events::formats`].

@@ -52,7 +52,7 @@ pub async fn check_partition_count(log: &dyn Log, configured: u32) -> Result<(),
     Ok(())
 }
 
-/// A draw key that an opening's draw will need is not there, or is another.
+/// The draw key that an opening committed to is missing, or has a different secret.
 #[derive(Debug, thiserror::Error)]
 #[error("draw key `{key_id}` does not match the commitment of opening `{opening}`")]
 pub(super) struct WrongDrawKey {

@@ -100,7 +100,7 @@ async fn details_inside_a_seating_plan_are_rejected_instead_of_dropped() {
 async fn an_opening_pauses_resumes_drains_and_closes() {
     let instance = Instance::new().await;
     instance.send(&schedule(&opening(-1))).await.expect(201);
-    // Someone in line keeps the drained opening from closing by itself.
+    // A waiting visitor keeps the draining opening from closing automatically.
     instance.send(&post(format!("{CONCERT}/pause")).by(OPERATOR).key(1)).await.expect(200);
     instance.send(&join(&visitor('a'))).await.expect(201);
     for (n, verb, state) in [

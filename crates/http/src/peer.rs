@@ -29,7 +29,7 @@ impl Peer {
 #[derive(Debug, Clone, Default)]
 pub struct Proxies(Vec<IpNet>);
 
-/// A network is written in no way that is known.
+/// The text is neither an IP address nor a network in CIDR notation.
 #[derive(Debug, thiserror::Error)]
 #[error("`{0}` is not an IP address or a network like 10.0.0.0/8 or fd00::/8")]
 pub struct NoNetwork(String);

@@ -96,7 +96,7 @@ impl<P: Part> Stored<P> {
         (!needed).then(|| (Arc::clone(part), shelved.clone()))
     }
 
-    /// It rests, unless it was needed since `part` was put on the shelf.
+    /// Replaces the value with its copy on disk, unless it has changed or been used since `put` was written.
     pub(super) fn evict(&mut self, put: &Arc<P>, on: Shelved) {
         let Self::Here { part, stays, .. } = self else { return };
         if Arc::ptr_eq(part, put) && *stays.get_mut() == 0 {

@@ -45,7 +45,7 @@ impl Projection {
             view.mark(partition, stored, true).await?;
             tokio::time::sleep(NOTICE_PERIOD).await;
         }
-        // A log with another partition count leaves rows that no checkpoint of this partition covers.
+        // Clear even without a checkpoint: an earlier log with a different partition count may have left rows.
         if is_foreign || furthest.position == 0 {
             view.clear(partition, partitions, furthest).await?;
         }

@@ -272,7 +272,7 @@ pub(in crate::roles) fn describe(openapi: &mut OpenApi) {
         let content = Content::new(Some(register_event(kind, data, components)));
         let body = RequestBodyBuilder::new().content("application/cloudevents+json", content);
         let mut operation = OperationBuilder::new()
-            // Generators write one class per tag, and `webhooks` has the operator's routes.
+            // Client generators create one class per tag, so these must not share the operator routes' `webhooks` tag.
             .tag("webhook events")
             .operation_id(Some(format!("on_{}", kind.name().replace('.', "_"))))
             .summary(Some(summary))

@@ -101,7 +101,7 @@ pub(super) struct Requests {
     pub(super) commands: u64,
     pub(super) per_s: f64,
     pub(super) most_per_s: u32,
-    /// Status events that were heard, and by how many listeners at most.
+    /// The number of status events received over all event streams.
     pub(super) events: u64,
     pub(super) most_listeners: usize,
     /// 429, 5xx, and no answer at all, unless the connection was cut on purpose.

@@ -47,7 +47,7 @@ impl Sellout {
             return;
         }
         let quiet_ms = now_ms - *self.quiet_since_ms.get_or_insert(now_ms);
-        // The status does not tell seats that are about to return from those that are blocked for good.
+        // The status counts seats that will soon return to sale as blocked, like permanently blocked ones.
         let has_blocked = seats.free + seats.booked < self.seats;
         self.is_final |= !has_blocked || quiet_ms >= self.longest_return_ms;
     }

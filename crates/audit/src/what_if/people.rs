@@ -140,7 +140,7 @@ impl People {
     }
 }
 
-/// A hold, how it ended, when it was paid for, and whether by a slow payment.
+/// A hold, when and how it ended, when it was paid for, and whether that payment was slow.
 type HoldOutcome<'a> = (&'a Hold, Option<(Moment, End)>, Option<Moment>, bool);
 
 /// The visit after the first call, or after the second if that was missed; if
