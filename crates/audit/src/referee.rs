@@ -33,7 +33,7 @@ use std::fmt;
 use hashbrown::HashMap;
 use serde::Serialize;
 use usher_events::event::{Event, TAKEOVER_GRACE_S};
-use usher_events::ids::OpeningId;
+use usher_events::ids::{OpeningId, SeatId, ShowingId};
 use usher_events::time::Timestamp;
 use usher_log::Partition;
 use usher_log::record::Offset;
@@ -223,6 +223,21 @@ impl Referee {
     /// Showings that share an external id. Call this after the whole log has been read.
     pub fn duplicates(&self) -> Vec<Duplicate> {
         duplicates::find(self.openings.iter().map(|(opening, watched)| (opening, &watched.performances)))
+    }
+
+    /// Whether a seat exists and is not held, booked or blocked after the events so far.
+    pub fn is_free(&self, opening: &OpeningId, showing: &ShowingId, seat: &SeatId) -> bool {
+        let holder = || {
+            let seats = &self.openings.get(opening)?.sale.seats;
+            let shown = seats.shown(*seats.index.get(showing)?);
+            Some(shown.holders[shown.hall.find(seat)? as usize])
+        };
+        holder() == Some(seats::FREE)
+    }
+
+    /// Whether a timer still has to withhold returned seats.
+    pub fn has_pending_returns(&self, opening: &OpeningId) -> bool {
+        self.openings.get(opening).is_some_and(|watched| watched.sale.returns.has_pending())
     }
 
     /// What happened.

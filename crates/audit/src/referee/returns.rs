@@ -28,6 +28,10 @@ pub(super) struct Returns {
 }
 
 impl Returns {
+    pub(super) fn has_pending(&self) -> bool {
+        !self.pending.is_empty()
+    }
+
     pub(super) fn unblock_at(&mut self, time: Timestamp, showing: u32, seats: &[u32]) {
         self.scheduled.entry((time, showing)).or_default().extend(seats);
     }

@@ -1,0 +1,163 @@
+//! Checks the events of one opening in tests, independently of the aggregate.
+//!
+//! The audit's [`Referee`] does nearly all of it. This crate adds only what the audit cannot see or deliberately
+//! allows in a real log. Add a new rule to the audit if the log can prove it.
+
+/// Returns the formatted message as an error unless the condition holds.
+#[macro_export]
+macro_rules! rule {
+    ($holds:expr, $($what:tt)+) => {
+        if !$holds {
+            return Err(format!($($what)+));
+        }
+    };
+}
+
+mod places;
+
+use std::collections::{HashMap, HashSet};
+
+use usher_audit::referee::{Fact, Referee};
+use usher_events::event::{EndedVisit, Event, ReleasedHold};
+use usher_events::ids::{HoldId, OpeningId, PaymentReference, PlanName, SeatId, ShowingId, Ticket};
+use usher_events::plan::Showing;
+use usher_events::policy::Policy;
+use usher_events::time::Timestamp;
+
+use crate::places::Hall;
+
+/// The most members that one event lists.
+const MAX_MEMBERS: usize = 4_096;
+
+/// The state of one opening, rebuilt from its events.
+#[derive(Debug)]
+pub struct RuleChecker {
+    referee: Referee,
+    opening: OpeningId,
+    last_at: Timestamp,
+    policy: Policy,
+    is_closed: bool,
+    halls: HashMap<PlanName, Hall>,
+    showings: HashMap<ShowingId, Showing>,
+    holds: HashSet<HoldId>,
+    settled: HashMap<(HoldId, PaymentReference), bool>,
+}
+
+impl RuleChecker {
+    pub fn new(opening: OpeningId) -> Self {
+        let (referee, last_at, policy, is_closed, halls, showings, holds, settled) = Default::default();
+        Self { referee, opening, last_at, policy, is_closed, halls, showings, holds, settled }
+    }
+
+    /// Checks and applies the next event. `wheelchair` is the request's flag, which no event records.
+    pub fn apply(&mut self, event: &Event, actor: &str, wheelchair: bool) -> Result<(), String> {
+        let fact = Fact { partition: 0, offset: 0, opening: &self.opening, actor, event };
+        // These rules need the state before the event, but the audit's finding takes precedence.
+        let unaudited = self.check_unaudited(fact).and_then(|()| self.check_choice(event, wheelchair));
+        self.referee.see(fact);
+        if let Some(violation) = self.referee.violations().first() {
+            return Err(format!("audit: {}", violation.broken));
+        }
+        self.record(event);
+        unaudited
+    }
+
+    /// A writer takes the partition over, which extends the running deadlines.
+    pub fn taken_over(&mut self, at: Timestamp) {
+        self.referee.taken_over(0, at);
+    }
+
+    /// Whether a payment became a booking, once it is settled.
+    pub fn settlement(&self, hold: HoldId, payment: &PaymentReference) -> Option<bool> {
+        self.settled.get(&(hold, payment.clone())).copied()
+    }
+
+    /// Whether anybody ever had this hold.
+    pub fn knows_hold(&self, hold: HoldId) -> bool {
+        self.holds.contains(&hold)
+    }
+
+    fn check_unaudited(&self, fact: Fact<'_>) -> Result<(), String> {
+        let (event, at) = (fact.event, fact.event.at());
+        // The audit checks this with the hash chain, which these events lack.
+        rule!(at >= self.last_at, "time runs backwards");
+        rule!(members(event) <= MAX_MEMBERS, "{} lists {} members", event.kind(), members(event));
+        // The audit objects to a late phase or withholding only once it affects a join or a seat.
+        let is_phase_due = !self.is_closed && self.policy.phases.first().is_some_and(|it| it.starts_at <= at);
+        rule!(!is_phase_due || fact.is_by_timer(), "{} came before a phase that was due", event.kind());
+        let withholds = matches!(event, Event::SeatsBlocked(blocked) if blocked.until.is_some());
+        rule!(
+            withholds || !self.referee.has_pending_returns(&self.opening),
+            "returned seats were not withheld"
+        );
+        Ok(())
+    }
+
+    fn check_choice(&self, event: &Event, wheelchair: bool) -> Result<(), String> {
+        let (ticket, showing, seats, freed) = match event {
+            Event::SeatsHeld(event) => (event.ticket, &event.showing, &event.seats, &[][..]),
+            Event::HoldSwapped(event) => (event.ticket, &event.showing, &event.seats, &event.freed[..]),
+            _ => return Ok(()),
+        };
+        let Some(shown) = self.showings.get(showing).filter(|_| ticket != Ticket::HOUSE) else {
+            return Ok(());
+        };
+        // A swap may choose among the hold's own seats too.
+        let free = |seat: &SeatId| {
+            seats.contains(seat) || freed.contains(seat) || self.referee.is_free(&self.opening, showing, seat)
+        };
+        self.halls[&shown.plan].may_be_held(seats, free, &self.policy, (shown, event.at(), wheelchair))
+    }
+
+    fn record(&mut self, event: &Event) {
+        self.last_at = event.at();
+        let mut show =
+            |showing: &Showing| drop(self.showings.insert(showing.showing.clone(), showing.clone()));
+        match event {
+            Event::OpeningScheduled(event) => {
+                self.policy = event.policy.clone();
+                self.halls.extend(event.plans.iter().map(|(name, plan)| (name.clone(), Hall::new(plan))));
+                event.showings.iter().for_each(show);
+            }
+            Event::PolicyChanged(event) => self.policy = event.policy.clone(),
+            Event::OpeningClosed(_) => self.is_closed = true,
+            Event::PlanAdded(event) => drop(self.halls.insert(event.name.clone(), Hall::new(&event.plan))),
+            Event::ShowingAdded(event) => show(&event.showing),
+            Event::ShowingChanged(event) => show(&event.showing),
+            Event::HallChanged(event) => show(&event.showing),
+            Event::SeatsHeld(event) => drop(self.holds.insert(event.hold)),
+            Event::BookingConfirmed(event) => {
+                self.settled.insert((event.hold, event.payment_reference.clone()), true);
+            }
+            Event::RefundDue(event) => {
+                self.settled.insert((event.hold, event.payment_reference.clone()), false);
+            }
+            _ => {}
+        }
+    }
+}
+
+/// How many things an event lists.
+fn members(event: &Event) -> usize {
+    let of_hold = |released: &ReleasedHold| 1 + released.seats.len();
+    let of_visit = |visit: &EndedVisit| 1 + visit.released.iter().map(of_hold).sum::<usize>();
+    match event {
+        Event::VisitorsAdmitted(event) => event.admitted.len(),
+        Event::AdmissionsExpired(event) => event.away.len() + event.spent.len(),
+        Event::VisitorsWentAway(event) => event.tickets.len(),
+        Event::VisitorsReturned(event) => event.tickets.len(),
+        Event::VisitsEnded(event) => event.visits.iter().map(of_visit).sum(),
+        Event::TicketsRemoved(event) => event.visits.iter().map(of_visit).sum(),
+        Event::VisitorLeft(event) => event.released.iter().map(of_hold).sum(),
+        Event::HoldsExpired(event) => event.holds.iter().map(|expired| of_hold(&expired.released)).sum(),
+        Event::SeatsBlocked(event) => event.seats.len() + event.kept.len(),
+        Event::SeatsUnblocked(event) => event.seats.len(),
+        Event::SeatsHeld(event) => event.seats.len(),
+        Event::HoldSwapped(event) => event.seats.len() + event.freed.len(),
+        Event::HoldReleased(event) => of_hold(&event.released),
+        Event::BookingConfirmed(event) => event.seats.len(),
+        Event::BookingCancelled(event) => event.freed.len() + event.remaining.len(),
+        Event::RefusalsCounted(event) => event.by_reason.len() + event.by_seat.len(),
+        _ => 0,
+    }
+}

@@ -1,0 +1,71 @@
+//! The seating rules that the audit does not check: who may hold a wheelchair space, and `no_single_seat`.
+
+use usher_events::ids::SeatId;
+use usher_events::plan::{Plan, SeatDetails, SeatKind, Showing};
+use usher_events::policy::Policy;
+use usher_events::time::Timestamp;
+
+/// A hall without aisles.
+#[derive(Debug, Clone)]
+pub(super) struct Hall {
+    rows: Vec<Vec<SeatId>>,
+    details: SeatDetails,
+}
+
+impl Hall {
+    pub(super) fn new(plan: &Plan) -> Self {
+        let rows = plan.seating.zones.iter().flat_map(|zone| &zone.rows);
+        let rows = rows.map(|row| row.seats.iter().map(|seat| seat.seat_guid.clone()).collect());
+        Self { rows: rows.collect(), details: plan.details.clone() }
+    }
+
+    fn kind(&self, seat: &SeatId) -> Option<SeatKind> {
+        self.details.kinds.get(seat).copied()
+    }
+
+    fn is_usual(&self, seat: &SeatId) -> bool {
+        matches!(self.kind(seat), None | Some(SeatKind::RestrictedView))
+    }
+
+    /// A visitor holds `seats`, all of which were `free`.
+    pub(super) fn may_be_held(
+        &self,
+        seats: &[SeatId],
+        free: impl Fn(&SeatId) -> bool,
+        by: &Policy,
+        (showing, at, wheelchair): (&Showing, Timestamp, bool),
+    ) -> Result<(), String> {
+        let has = |kind| seats.iter().any(|seat| self.kind(seat) == Some(kind));
+        let left_ms = showing.starts_at.0 - at.0;
+        let kept = by.wheelchair_until_s.map(|until_s| left_ms > i64::from(until_s) * 1_000);
+        let is_kept = kept == Some(true) && !wheelchair;
+        rule!(!is_kept || !has(SeatKind::Wheelchair), "a wheelchair place is held by who needs none");
+        let usual = seats.iter().all(|seat| self.is_usual(seat));
+        let single = by.no_single_seat && usual && self.leaves_single(seats, &free);
+        rule!(!single || !self.some_leave_none(seats.len(), &free), "a single seat is left without need");
+        Ok(())
+    }
+
+    /// Free seats for everybody, side by side.
+    fn runs(&self, free: &impl Fn(&SeatId) -> bool) -> Vec<&[SeatId]> {
+        let is_free = |seat: &SeatId| self.is_usual(seat) && free(seat);
+        let runs = self.rows.iter().flat_map(|row| row.split(move |seat| !is_free(seat)));
+        runs.filter(|run| !run.is_empty()).collect()
+    }
+
+    fn leaves_single(&self, seats: &[SeatId], free: &impl Fn(&SeatId) -> bool) -> bool {
+        let left = |run: &&[SeatId]| {
+            let touched = run.iter().any(|seat| seats.contains(seat));
+            touched && run.split(|seat| seats.contains(seat)).any(|rest| rest.len() == 1)
+        };
+        self.runs(free).iter().any(left)
+    }
+
+    fn some_leave_none(&self, count: usize, free: &impl Fn(&SeatId) -> bool) -> bool {
+        let fits = |run: &&[SeatId]| {
+            (0..=run.len().saturating_sub(count))
+                .any(|before| run.len() >= count && before != 1 && run.len() - count - before != 1)
+        };
+        self.runs(free).iter().any(fits)
+    }
+}
