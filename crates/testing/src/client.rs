@@ -1,0 +1,251 @@
+//! An HTTP client for one opening, and visitors who use it.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use reqwest::{Client, Method};
+use serde_json::{Value, json};
+use usher_events::ids::Ticket;
+use uuid::Uuid;
+
+use crate::{OPERATOR_KEY, Wait};
+
+/// How long a request is retried.
+const RETRY_TIMEOUT: Duration = Duration::from_secs(120);
+/// How long one request may take.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
+/// A lobby that outlasts any test, in seconds. [`ApiClient::open_now`] ends it.
+pub const LONG_LOBBY_S: i64 = 1_800;
+
+#[derive(Debug, Clone)]
+pub struct ApiResponse {
+    pub status: u16,
+    /// The `Retry-After` header, in seconds.
+    pub retry_after: Option<u64>,
+    pub body: Value,
+}
+
+impl ApiResponse {
+    pub fn as_of(&self) -> String {
+        self.body["as_of"].as_str().unwrap_or_default().to_owned()
+    }
+}
+
+/// A client for one opening, on one or more `command` instances and a `query` instance. Paths are relative to
+/// the opening's URL.
+#[derive(Clone)]
+pub struct ApiClient {
+    pub client: Client,
+    pub commands: Vec<String>,
+    pub query: String,
+    pub opening: String,
+    pub stats: Arc<Mutex<RequestStats>>,
+}
+
+/// The outcomes of a client's requests so far.
+#[derive(Debug, Clone, Default)]
+pub struct RequestStats {
+    /// The number of responses with each status.
+    pub by_status: BTreeMap<u16, u64>,
+    /// The number of requests that got no response.
+    pub unanswered: u64,
+    /// The number of 503 responses with each problem type.
+    pub unavailable: BTreeMap<String, u64>,
+    pub longest: Duration,
+    /// Why the last unanswered request failed.
+    pub last_error: Option<String>,
+}
+
+impl ApiClient {
+    pub fn new(commands: Vec<String>, query: String, opening: &str) -> Self {
+        let client = Client::builder().timeout(REQUEST_TIMEOUT).build().unwrap();
+        Self { client, commands, query, opening: opening.to_owned(), stats: Arc::default() }
+    }
+
+    /// A copy whose requests have `address` in `X-Forwarded-For`.
+    pub fn behind_proxy(&self, address: &str) -> Self {
+        let header = ("x-forwarded-for".parse().unwrap(), address.parse().unwrap());
+        let client =
+            Client::builder().timeout(REQUEST_TIMEOUT).default_headers([header].into_iter().collect());
+        Self { client: client.build().unwrap(), ..self.clone() }
+    }
+
+    pub fn stats(&self) -> RequestStats {
+        self.stats.lock().unwrap().clone()
+    }
+
+    /// Sends one request to the instance at `base`, without retries. Returns `None` if there is no response.
+    pub async fn once(
+        &self,
+        base: &str,
+        method: Method,
+        path: &str,
+        bearer: &str,
+        body: Option<Value>,
+    ) -> Option<ApiResponse> {
+        let mut request = self.client.request(method, format!("{base}/v1/openings/{}{path}", self.opening));
+        if !bearer.is_empty() {
+            request = request.bearer_auth(bearer);
+        }
+        if let Some(body) = body {
+            request = request.json(&body);
+        }
+        let started = Instant::now();
+        let response = request.send().await;
+        {
+            let mut stats = self.stats.lock().unwrap();
+            stats.longest = stats.longest.max(started.elapsed());
+            match &response {
+                Ok(response) => *stats.by_status.entry(response.status().as_u16()).or_default() += 1,
+                Err(error) => {
+                    stats.unanswered += 1;
+                    stats.last_error = Some(format!("{error:?}"));
+                }
+            }
+        }
+        let response = response.ok()?;
+        let status = response.status().as_u16();
+        let retry_after = response.headers().get("retry-after");
+        let retry_after = retry_after.and_then(|seconds| seconds.to_str().ok()?.parse().ok());
+        let body: Value = response.json().await.unwrap_or(Value::Null);
+        if status == 503 {
+            let kind = body["type"].as_str().unwrap_or("no problem document").to_owned();
+            *self.stats.lock().unwrap().unavailable.entry(kind).or_default() += 1;
+        }
+        Some(ApiResponse { status, retry_after, body })
+    }
+
+    /// Sends a command. After a 5xx or no response, retries it on the next instance.
+    pub async fn command(
+        &self,
+        method: Method,
+        path: &str,
+        bearer: &str,
+        body: Option<Value>,
+    ) -> ApiResponse {
+        let started = Instant::now();
+        for attempt in 0.. {
+            let base = &self.commands[attempt % self.commands.len()];
+            match self.once(base, method.clone(), path, bearer, body.clone()).await {
+                Some(response) if response.status < 500 => return response,
+                last => {
+                    assert!(started.elapsed() < RETRY_TIMEOUT, "{method} {path} kept failing: {last:?}")
+                }
+            }
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+        unreachable!()
+    }
+
+    /// Sends one PATCH with a new idempotency key.
+    pub async fn patch(&self, path: &str, bearer: &str, body: Value) -> ApiResponse {
+        let url = format!("{}/v1/openings/{}{path}", self.commands[0], self.opening);
+        let request = self.client.patch(url).bearer_auth(bearer).json(&body);
+        let response = request.header("Idempotency-Key", Uuid::new_v4().to_string()).send().await.unwrap();
+        let status = response.status().as_u16();
+        ApiResponse { status, retry_after: None, body: response.json().await.unwrap_or(Value::Null) }
+    }
+
+    pub async fn query(&self, path: &str, bearer: &str) -> ApiResponse {
+        let response = self.once(&self.query, Method::GET, path, bearer, None).await;
+        response.unwrap_or_else(|| panic!("GET {path} got no response: {:?}", self.stats().last_error))
+    }
+
+    /// Waits until the views have reached `as_of`, and returns how long that took. The server holds each request.
+    pub async fn caught_up(&self, as_of: &str) -> Duration {
+        let started = Instant::now();
+        loop {
+            let status = self.query(&format!("?after={as_of}"), "").await;
+            if status.status == 200 {
+                return started.elapsed();
+            }
+            assert_eq!(status.status, 503, "{status:?}");
+            assert!(started.elapsed() < RETRY_TIMEOUT, "the views did not reach {as_of}: {status:?}");
+        }
+    }
+
+    /// Schedules an opening that opens in two seconds, with `seats` seats.
+    pub async fn schedule(&self, seats: usize, capacity: u32) -> ApiResponse {
+        self.schedule_in(2, seats, capacity).await
+    }
+
+    /// Ends the lobby. Retries after a 503.
+    pub async fn open_now(&self) {
+        let body = json!({"opens_at": jiff::Timestamp::now().to_string()});
+        let opened = async || {
+            let response = self.patch("", OPERATOR_KEY, body.clone()).await;
+            assert!(matches!(response.status, 200 | 503), "{response:?}");
+            if response.status == 200 { Ok(()) } else { Err(response) }
+        };
+        Wait::DEFAULT.every_ms(100).until("the lobby to end", opened).await;
+    }
+
+    /// Schedules an opening that opens in `seconds`.
+    pub async fn schedule_in(&self, seconds: i64, seats: usize, capacity: u32) -> ApiResponse {
+        let now = jiff::Timestamp::now();
+        let rows: Vec<Value> = (0..seats)
+            .map(|i| json!({"seat_guid": format!("S{i}"), "category": "All"}))
+            .collect::<Vec<_>>()
+            .chunks(20)
+            .map(|row| json!({"seats": row}))
+            .collect();
+        let body = json!({
+            "title": "A journey",
+            "opens_at": (now + jiff::SignedDuration::from_secs(seconds)).to_string(),
+            "closes_at": (now + jiff::SignedDuration::from_secs(3600)).to_string(),
+            "policy": {"capacity": capacity, "payment": "none", "max_seats": 4, "stay_for_s": 600, "enter_within_s": 60},
+            "plans": {"hall": {"name": "Hall", "categories": [{"name": "All"}], "zones": [{"rows": rows}]}},
+            "showings": [{"showing": "evening", "title": "Evening", "starts_at": "2030-01-01T20:00:00Z", "plan": "hall"}],
+        });
+        let response = self.command(Method::PUT, "", OPERATOR_KEY, Some(body)).await;
+        assert!(matches!(response.status, 200 | 201), "{response:?}");
+        response
+    }
+}
+
+/// A visitor with a random secret.
+pub struct Visitor {
+    pub secret: String,
+    pub ticket: Ticket,
+}
+
+impl Visitor {
+    #[expect(clippy::new_without_default, reason = "every visitor is different")]
+    pub fn new() -> Self {
+        let mut bytes = [0; 32];
+        bytes[..16].copy_from_slice(Uuid::new_v4().as_bytes());
+        bytes[16..].copy_from_slice(Uuid::new_v4().as_bytes());
+        Self { secret: URL_SAFE_NO_PAD.encode(bytes), ticket: Ticket::of_secret(&bytes) }
+    }
+
+    pub async fn join(&self, client: &ApiClient) -> ApiResponse {
+        client.command(Method::PUT, &format!("/tickets/{}", self.ticket), "", Some(json!({}))).await
+    }
+
+    /// Enters the seat window, retrying until the visitor is admitted.
+    pub async fn enter(&self, client: &ApiClient) -> ApiResponse {
+        let started = Instant::now();
+        loop {
+            let path = format!("/tickets/{}/entry", self.ticket);
+            let response = client.command(Method::PUT, &path, &self.secret, None).await;
+            if response.status != 403 {
+                return response;
+            }
+            assert!(started.elapsed() < RETRY_TIMEOUT, "the visitor was not admitted: {response:?}");
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+    }
+
+    pub async fn hold(&self, client: &ApiClient, hold: Uuid, seats: &[&str]) -> ApiResponse {
+        let body = json!({"showing": "evening", "seats": seats});
+        client.command(Method::PUT, &format!("/holds/{hold}"), &self.secret, Some(body)).await
+    }
+
+    pub async fn book(&self, client: &ApiClient, booking: Uuid, hold: Uuid) -> ApiResponse {
+        let body = json!({"hold": hold, "payment_reference": "none"});
+        client.command(Method::PUT, &format!("/bookings/{booking}"), &self.secret, Some(body)).await
+    }
+}

@@ -1,0 +1,32 @@
+//! Support code for usher's tests and benchmarks. Use it only as a dev-dependency.
+//!
+//! Start with `wait.rs`, which polls for a condition, and `process.rs`, which starts child processes. `usher.rs`
+//! runs the binary and `client.rs` calls its API. `stack.rs` and `servers.rs` provide real servers, and
+//! `tcp_proxy.rs` injects network faults. `events.rs`, `sale.rs` and `small_sale.rs` are fixtures.
+//!
+//! Helpers panic on failure, which fails the calling test.
+
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::print_stdout)]
+
+#[cfg(feature = "client")]
+mod client;
+pub mod events;
+mod process;
+#[cfg(feature = "sale")]
+pub mod sale;
+#[cfg(feature = "servers")]
+mod servers;
+#[cfg(feature = "sale")]
+pub mod small_sale;
+mod stack;
+#[cfg(feature = "servers")]
+mod tcp_proxy;
+#[cfg(feature = "client")]
+mod usher;
+mod wait;
+
+#[cfg(feature = "client")]
+pub use self::{client::*, usher::*};
+pub use self::{process::*, stack::*, wait::*};
+#[cfg(feature = "servers")]
+pub use self::{servers::*, tcp_proxy::*};

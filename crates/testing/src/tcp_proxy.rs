@@ -1,0 +1,129 @@
+//! A TCP proxy that can stall connections. They stay open but carry no data, as after a failover behind a load
+//! balancer.
+
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
+
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::runtime::Runtime;
+use tokio_util::sync::CancellationToken;
+
+/// Forwards connections to a server, on its own runtime.
+pub struct TcpProxy {
+    /// The `host:port` to connect to instead of the server's.
+    pub address: String,
+    shared: Arc<Shared>,
+    runtime: Option<Runtime>,
+}
+
+struct Shared {
+    upstream: Mutex<String>,
+    /// Stalls the existing connections.
+    stall: Mutex<CancellationToken>,
+    /// A connection stalls when its client sends this text.
+    stall_on: Mutex<Option<&'static str>>,
+    stalled: AtomicUsize,
+    /// Closes the stalled connections.
+    close: Mutex<CancellationToken>,
+}
+
+impl TcpProxy {
+    pub fn to(server: &str) -> Self {
+        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
+        let runtime = runtime.unwrap();
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        listener.set_nonblocking(true).unwrap();
+        let address = listener.local_addr().unwrap().to_string();
+        let shared = Arc::new(Shared {
+            upstream: Mutex::new(server.to_owned()),
+            stall: Mutex::default(),
+            stall_on: Mutex::default(),
+            stalled: AtomicUsize::default(),
+            close: Mutex::default(),
+        });
+        let state = Arc::clone(&shared);
+        runtime.spawn(async move {
+            let listener = TcpListener::from_std(listener).unwrap();
+            while let Ok((client, _)) = listener.accept().await {
+                tokio::spawn(connect(client, Arc::clone(&state)));
+            }
+        });
+        Self { address, shared, runtime: Some(runtime) }
+    }
+
+    /// Sends new connections to `server`, and stalls the existing ones.
+    pub fn fail_over_to(&self, server: &str) {
+        server.clone_into(&mut self.shared.upstream.lock().unwrap());
+        std::mem::take(&mut *self.shared.stall.lock().unwrap()).cancel();
+    }
+
+    /// Sends new connections to `server`, and keeps the existing ones.
+    pub fn redirect_to(&self, server: &str) {
+        server.clone_into(&mut self.shared.upstream.lock().unwrap());
+    }
+
+    /// From now on, a connection stalls when its client sends `word`.
+    pub fn stall_on(&self, word: Option<&'static str>) {
+        *self.shared.stall_on.lock().unwrap() = word;
+    }
+
+    /// Closes the stalled connections, as a TCP timeout would.
+    pub fn close_stalled(&self) {
+        std::mem::take(&mut *self.shared.close.lock().unwrap()).cancel();
+    }
+
+    /// How many connections [`Self::stall_on`] has stalled.
+    pub fn stalled(&self) -> usize {
+        self.shared.stalled.load(Ordering::Relaxed)
+    }
+}
+
+impl Drop for TcpProxy {
+    fn drop(&mut self) {
+        self.runtime.take().unwrap().shutdown_background();
+    }
+}
+
+async fn connect(client: TcpStream, shared: Arc<Shared>) {
+    let (to, stall) = (shared.upstream.lock().unwrap().clone(), shared.stall.lock().unwrap().child_token());
+    let Ok(server) = TcpStream::connect(to).await else { return };
+    let ((from_client, to_client), (from_server, to_server)) = (client.into_split(), server.into_split());
+    tokio::join!(
+        copy(from_client, to_server, &stall, &shared, true),
+        copy(from_server, to_client, &stall, &shared, false)
+    );
+}
+
+/// Copies one direction of a connection until it closes or stalls.
+async fn copy(
+    mut from: impl AsyncRead + Unpin,
+    mut to: impl AsyncWrite + Unpin,
+    stall: &CancellationToken,
+    shared: &Shared,
+    is_client: bool,
+) {
+    let mut buffer = vec![0; 64 * 1024];
+    loop {
+        let read = tokio::select! {
+            biased;
+            () = stall.cancelled() => {
+                let close = shared.close.lock().unwrap().clone();
+                return close.cancelled().await;
+            }
+            read = from.read(&mut buffer) => read,
+        };
+        let Ok(count @ 1..) = read else { return };
+        if is_client
+            && let Some(word) = *shared.stall_on.lock().unwrap()
+            && buffer[..count].windows(word.len()).any(|sent| sent == word.as_bytes())
+        {
+            shared.stalled.fetch_add(1, Ordering::Relaxed);
+            stall.cancel();
+            continue;
+        }
+        if to.write_all(&buffer[..count]).await.is_err() {
+            return;
+        }
+    }
+}
