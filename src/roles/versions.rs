@@ -65,17 +65,15 @@ fn older(members: &Members) -> String {
 mod tests {
     use std::sync::Arc;
 
+    use usher_testing::Wait;
+
     use super::*;
 
     /// What is written, once `members` were told and heeded.
     async fn written_for(told: &watch::Sender<Option<Members>>, format: &AtomicU32, wanted: u32) {
-        tokio::time::timeout(Duration::from_secs(300), async {
-            while format.load(Ordering::Relaxed) != wanted {
-                tokio::time::sleep(Duration::from_millis(10)).await;
-            }
-        })
-        .await
-        .unwrap_or_else(|_| panic!("{wanted} is not written for {:?}", told.borrow()));
+        let what = format!("format {wanted} for {:?}", told.borrow());
+        let written = async || format.load(Ordering::Relaxed) == wanted;
+        Wait::up_to(Duration::from_secs(300)).every_ms(10).until(&what, written).await;
     }
 
     #[tokio::test(start_paused = true)]
