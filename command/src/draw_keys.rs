@@ -1,8 +1,7 @@
 //! The key ring that draws' seeds derive from.
 
-use std::sync::{PoisonError, RwLock, RwLockReadGuard};
-
 use hmac::{Hmac, Mac};
+use parking_lot::{RwLock, RwLockReadGuard};
 use secrecy::{ExposeSecret, SecretString};
 use sha2::Sha256;
 use usher_events::draw::commitment;
@@ -59,7 +58,7 @@ impl DrawKeys {
     /// there any more stay, for openings that were scheduled with them.
     pub fn rotate(&self, keys: &Self) -> Result<(), DrawKeyError> {
         let mut keys = keys.all().clone();
-        let mut known = self.keys.write().unwrap_or_else(PoisonError::into_inner);
+        let mut known = self.keys.write();
         for (id, key) in known.iter() {
             match keys.iter().find(|(new, _)| new == id) {
                 Some((_, new)) if new.expose_secret() != key.expose_secret() => {
@@ -74,7 +73,7 @@ impl DrawKeys {
     }
 
     fn all(&self) -> RwLockReadGuard<'_, Vec<(String, SecretString)>> {
-        self.keys.read().unwrap_or_else(PoisonError::into_inner)
+        self.keys.read()
     }
 
     /// The seed of an opening's draw: HMAC-SHA-256 by the key over the

@@ -3,8 +3,9 @@
 //! A scheduler may put a thread that has to answer behind one that computes,
 //! for milliseconds each time it wakes. So whoever computes gives way often.
 
-use std::sync::{Mutex, PoisonError};
 use std::thread;
+
+use parking_lot::Mutex;
 
 /// After so many steps, of a hash or so each, others have their turn.
 const STEPS: usize = 512;
@@ -16,7 +17,7 @@ const FEW: usize = 4_096;
 /// take that one, too.
 pub fn in_turn<T>(work: impl FnOnce() -> T) -> T {
     static TURN: Mutex<()> = Mutex::new(());
-    let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
+    let _turn = TURN.lock();
     work()
 }
 

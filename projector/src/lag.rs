@@ -3,10 +3,11 @@
 //! assigned to another instance is paused, and reports nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures::future::join_all;
+use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::Notify;
 use tokio::time::MissedTickBehavior;
 use tokio_util::sync::CancellationToken;
@@ -98,7 +99,7 @@ pub(crate) fn register(
 ) -> Arc<LagTracker> {
     let tracker = Arc::new(LagTracker::new(projection, partition));
     let sibling = trackers.iter().find(|other| other.partition == partition);
-    tracker.progress().assigned = sibling.is_none_or(|sibling| sibling.progress().assigned);
+    tracker.progress.lock().assigned = sibling.is_none_or(|sibling| sibling.progress.lock().assigned);
     trackers.push(Arc::clone(&tracker));
     tracker
 }
@@ -110,7 +111,7 @@ impl LagTracker {
 
     /// Pauses the projection unless its partition is among `partitions`.
     pub(crate) fn assign(&self, partitions: &BTreeSet<Partition>) {
-        let (mut progress, assigned) = (self.progress(), partitions.contains(&self.partition));
+        let (mut progress, assigned) = (self.progress.lock(), partitions.contains(&self.partition));
         if progress.assigned != assigned {
             std::mem::replace(&mut *progress, Progress::new(assigned)).revoked.cancel();
             self.reassigned.notify_one();
@@ -144,16 +145,12 @@ impl LagTracker {
     }
 
     fn if_assigned(&self) -> Option<MutexGuard<'_, Progress>> {
-        Some(self.progress()).filter(|progress| progress.assigned)
-    }
-
-    fn progress(&self) -> MutexGuard<'_, Progress> {
-        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
+        Some(self.progress.lock()).filter(|progress| progress.assigned)
     }
 
     /// Its checkpoint is there.
     pub(crate) fn is_at(&self, position: Offset) {
-        let mut progress = self.progress();
+        let mut progress = self.progress.lock();
         if progress.position > Some(position) {
             progress.deferral.require_catch_up();
         }
@@ -166,38 +163,38 @@ impl LagTracker {
 
     /// Nothing is wrong with it.
     pub(crate) fn goes_on(&self) {
-        let mut progress = self.progress();
+        let mut progress = self.progress.lock();
         (progress.trouble, progress.stopped) = (None, None);
     }
 
     /// Something is away, and it tries again.
     pub(crate) fn is_troubled(&self, why: &str) {
-        let mut progress = self.progress();
+        let mut progress = self.progress.lock();
         progress.trouble = Some(why.to_owned());
         progress.deferral.require_catch_up();
     }
 
     /// It stands still until somebody acts.
     pub(crate) fn is_stopped(&self, why: String) {
-        let mut progress = self.progress();
+        let mut progress = self.progress.lock();
         progress.stopped = Some(why);
         progress.deferral.require_catch_up();
     }
 
     /// Whether a deferrable projection should wait for a stampede to pass.
     pub(crate) fn should_defer(&self) -> bool {
-        let progress = self.progress();
+        let progress = self.progress.lock();
         progress.trouble.is_none() && progress.stopped.is_none() && progress.deferral.is_due(Instant::now())
     }
 
     /// The projection is deferred and its store has just responded, which counts as progress.
     pub(crate) fn renew_deferral(&self) {
-        let mut progress = self.progress();
+        let mut progress = self.progress.lock();
         (progress.deferred, progress.moved_at) = (true, Instant::now());
     }
 
     pub(crate) fn end_deferral(&self) {
-        self.progress().deferred = false;
+        self.progress.lock().deferred = false;
     }
 
     /// Describes the deferral, if the projection is deferred.
@@ -267,8 +264,8 @@ pub(crate) async fn look(log: Arc<dyn Log>, trackers: LagTrackers) {
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         ticks.tick().await;
-        let mut assigned = trackers.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        assigned.retain(|tracker| tracker.progress().assigned);
+        let mut assigned = trackers.lock().clone();
+        assigned.retain(|tracker| tracker.progress.lock().assigned);
         let partitions: BTreeSet<_> = assigned.iter().map(|tracker| tracker.partition).collect();
         let ends = join_all(partitions.iter().map(|partition| log.end(*partition))).await;
         let ends: BTreeMap<_, _> = partitions.into_iter().zip(ends).collect();
@@ -289,7 +286,7 @@ mod tests {
     fn tracker(ago: Duration) -> LagTracker {
         let tracker = LagTracker::new("booking", 3);
         tracker.is_at(10);
-        tracker.progress().moved_at -= ago;
+        tracker.progress.lock().moved_at -= ago;
         tracker
     }
 
@@ -309,9 +306,9 @@ mod tests {
     /// A projection that was caught up a second ago, when a stampede began.
     fn in_a_stampede() -> LagTracker {
         let tracker = tracker(Duration::ZERO);
-        tracker.progress().deferral.observe_end(10, Instant::now() - LOOK_EVERY);
+        tracker.progress.lock().deferral.observe_end(10, Instant::now() - LOOK_EVERY);
         tracker.log_ends(1_000_010);
-        tracker.progress().deferral.observe_caught_up(Instant::now() - LOOK_EVERY);
+        tracker.progress.lock().deferral.observe_caught_up(Instant::now() - LOOK_EVERY);
         assert!(tracker.should_defer());
         tracker
     }
@@ -319,11 +316,11 @@ mod tests {
     #[test]
     fn a_deferred_view_is_stalled_only_when_its_store_stops_responding() {
         let view = in_a_stampede();
-        view.progress().moved_at -= STILL_AFTER;
+        view.progress.lock().moved_at -= STILL_AFTER;
         view.renew_deferral();
         let deferred = "booking of partition 3 is deferred during a stampede, 1000000 behind the log";
         assert_eq!((view.deferred().as_deref(), view.stands_still()), (Some(deferred), None));
-        view.progress().moved_at -= STILL_AFTER;
+        view.progress.lock().moved_at -= STILL_AFTER;
         assert_eq!(view.deferred(), None);
         assert!(view.stands_still().is_some());
     }

@@ -5,8 +5,8 @@ mod verify;
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use rand::Rng;
@@ -75,7 +75,7 @@ impl Projections {
     pub fn add(&self, store: &Arc<dyn Store>) {
         let troubled = Arc::new(AtomicUsize::new(0));
         for partition in 0..self.partitions {
-            let tracker = lag::register(&mut self.trackers(), store.projection(), partition);
+            let tracker = lag::register(&mut self.trackers.lock(), store.projection(), partition);
             let projection = Projection {
                 log: Arc::clone(&self.log),
                 store: Arc::clone(store),
@@ -94,38 +94,34 @@ impl Projections {
     /// Projects only `partitions` from now on, and reports only on them. Until this
     /// is called, all are projected. A step under way is finished first.
     pub fn assign(&self, partitions: &BTreeSet<Partition>) {
-        self.trackers().iter().for_each(|tracker| tracker.assign(partitions));
-    }
-
-    fn trackers(&self) -> MutexGuard<'_, Vec<Arc<LagTracker>>> {
-        self.trackers.lock().unwrap_or_else(PoisonError::into_inner)
+        self.trackers.lock().iter().for_each(|tracker| tracker.assign(partitions));
     }
 
     /// Whether every view that goes on has once had all that was in the log.
     pub fn caught_up(&self) -> bool {
-        self.trackers().iter().all(|tracker| tracker.has_had_all() || tracker.stopped().is_some())
+        self.trackers.lock().iter().all(|tracker| tracker.has_had_all() || tracker.stopped().is_some())
     }
 
     /// How many records the view that has the most to do is behind the log, as
     /// far as is known.
     pub fn most_behind(&self) -> u64 {
-        self.trackers().iter().filter_map(|tracker| tracker.lag()).max().unwrap_or(0)
+        self.trackers.lock().iter().filter_map(|tracker| tracker.lag()).max().unwrap_or(0)
     }
 
     /// Which projections stand still until somebody acts, and why.
     pub fn stopped(&self) -> Vec<String> {
-        self.trackers().iter().filter_map(|tracker| tracker.stopped()).collect()
+        self.trackers.lock().iter().filter_map(|tracker| tracker.stopped()).collect()
     }
 
     /// Which projections have not moved for a while, though there is something
     /// to do, and why. They go on by themselves as soon as they can.
     pub fn standing_still(&self) -> Vec<String> {
-        self.trackers().iter().filter_map(|tracker| tracker.stands_still()).collect()
+        self.trackers.lock().iter().filter_map(|tracker| tracker.stands_still()).collect()
     }
 
     /// Which projections are deliberately waiting for a stampede to pass.
     pub fn deferred(&self) -> Vec<String> {
-        self.trackers().iter().filter_map(|tracker| tracker.deferred()).collect()
+        self.trackers.lock().iter().filter_map(|tracker| tracker.deferred()).collect()
     }
 
     /// Ends all loops; a step under way is finished first. A step is never

@@ -2,11 +2,12 @@
 
 use std::net::IpAddr;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::time::{Duration, Instant};
 
 use axum::http::Uri;
 use jsonwebtoken::{Algorithm, DecodingKey};
+use parking_lot::Mutex;
 use serde::Deserialize;
 use tracing::{info, warn};
 use usher_reach::fetch::Fetcher;
@@ -212,7 +213,7 @@ impl KeySet {
     /// How long until the set is to be read again, whoever asks for it or not:
     /// a key that was withdrawn must not wait for the next claim.
     fn until_old(&self) -> Duration {
-        let state = self.state();
+        let state = self.state.lock();
         let again_at = state.not_before.filter(|_| state.failures > 0);
         again_at.map_or(self.fresh_for, |at| at.saturating_duration_since(Instant::now()))
     }
@@ -221,7 +222,7 @@ impl KeySet {
     /// most every few seconds.
     pub(super) async fn key(&self, id: Option<&str>) -> Result<Arc<IssuerKey>, NoKey> {
         let (found, age) = {
-            let state = self.state();
+            let state = self.state.lock();
             (state.find(id), state.read_at.map(|at| at.elapsed()))
         };
         if let (Some(key), Some(age)) = (found, age)
@@ -230,7 +231,7 @@ impl KeySet {
             return Ok(key);
         }
         self.read_again().await;
-        let state = self.state();
+        let state = self.state.lock();
         match state.read_at {
             Some(at) if at.elapsed() < KEPT_FOR => state.find(id).ok_or(NoKey::Unknown),
             _ => Err(NoKey::Unreadable),
@@ -239,23 +240,23 @@ impl KeySet {
 
     /// Reads the set, unless it was just read; several who ask at once read once.
     async fn read_again(&self) {
-        let before = self.state().attempts;
+        let before = self.state.lock().attempts;
         if !self.may_read() {
             return;
         }
         let _reading = self.reading.lock().await;
-        if self.state().attempts == before {
+        if self.state.lock().attempts == before {
             drop(self.read().await);
         }
     }
 
     fn may_read(&self) -> bool {
-        self.state().not_before.is_none_or(|at| Instant::now() >= at)
+        self.state.lock().not_before.is_none_or(|at| Instant::now() >= at)
     }
 
     async fn read(&self) -> Result<(), KeySetError> {
         let read = self.from.read().await;
-        let mut state = self.state();
+        let mut state = self.state.lock();
         state.attempts += 1;
         state.failures = if read.is_ok() { 0 } else { state.failures.saturating_add(1) };
         let pause = BETWEEN.saturating_mul(1 << state.failures.min(16)).min(LONGEST_BETWEEN);
@@ -276,10 +277,6 @@ impl KeySet {
                 Err(error)
             }
         }
-    }
-
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -316,7 +313,7 @@ mod tests {
 
     /// Allows the next reading at once, as if time had passed.
     fn later(keys: &KeySet) {
-        keys.state().not_before = None;
+        keys.state.lock().not_before = None;
     }
 
     #[test]
@@ -390,11 +387,11 @@ mod tests {
         later(&keys);
         assert!(keys.key(Some("b")).await.is_ok());
         assert_eq!(keys.key(None).await.unwrap_err(), NoKey::Unknown);
-        let attempts = keys.state().attempts;
+        let attempts = keys.state.lock().attempts;
         for _ in 0..10 {
             assert_eq!(keys.key(Some("c")).await.unwrap_err(), NoKey::Unknown);
         }
-        assert_eq!(keys.state().attempts, attempts);
+        assert_eq!(keys.state.lock().attempts, attempts);
     }
 
     #[tokio::test]
@@ -409,7 +406,7 @@ mod tests {
         later(&keys);
         assert_eq!(keys.key(Some("b")).await.unwrap_err(), NoKey::Unknown);
         assert!(keys.key(Some("a")).await.is_ok());
-        assert_eq!(keys.state().failures, 1);
+        assert_eq!(keys.state.lock().failures, 1);
     }
 
     #[tokio::test]
@@ -422,7 +419,7 @@ mod tests {
         keys.start().await.unwrap();
         std::fs::write(&file, set(&[ed25519("b")])).unwrap();
         let forgotten = async {
-            while keys.state().find(Some("a")).is_some() {
+            while keys.state.lock().find(Some("a")).is_some() {
                 tokio::time::sleep(Duration::from_millis(5)).await;
             }
         };

@@ -4,11 +4,12 @@
 use std::collections::HashMap;
 use std::fmt;
 use std::net::IpAddr;
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use hmac::{Hmac, Mac};
+use parking_lot::{Mutex, RwLock};
 use secrecy::{ExposeSecret, SecretBox};
 use sha2::Sha256;
 use tracing::{error, warn};
@@ -191,7 +192,7 @@ impl SubjectKeys {
         opening: &OpeningId,
         is_unused: impl Future<Output = Result<bool, StoreFault>>,
     ) -> Option<SubjectKey> {
-        let failed = || self.failed.lock().unwrap_or_else(PoisonError::into_inner);
+        let failed = || self.failed.lock();
         let is_backing_off = failed().get(opening).is_some_and(|at| at.elapsed() < SOURCE_BACKOFF);
         if !is_backing_off {
             let cause = match tokio::time::timeout(SOURCE_TIMEOUT, self.key(opening, is_unused)).await {
@@ -228,7 +229,7 @@ impl SubjectKeys {
         };
         match loading.await {
             Ok(None) => {
-                let mut reported = self.reported.lock().unwrap_or_else(PoisonError::into_inner);
+                let mut reported = self.reported.lock();
                 if reported.is_none_or(|at| at.elapsed() > FRESH_FOR) {
                     *reported = Some(Instant::now());
                     error!(
@@ -251,12 +252,12 @@ impl SubjectKeys {
     }
 
     fn recent(&self, opening: &OpeningId, within: Duration) -> Option<StoredKey> {
-        let read = self.read.read().unwrap_or_else(PoisonError::into_inner);
+        let read = self.read.read();
         read.get(opening).filter(|(_, at)| at.elapsed() < within).map(|(kept, _)| kept.clone())
     }
 
     fn note(&self, opening: &OpeningId, kept: StoredKey) {
-        let mut read = self.read.write().unwrap_or_else(PoisonError::into_inner);
+        let mut read = self.read.write();
         if read.len() >= MANY {
             read.retain(|_, (_, at)| at.elapsed() < FRESH_FOR);
         }

@@ -27,9 +27,10 @@ mod tests;
 mod visits;
 
 use std::collections::HashMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
 
+use parking_lot::RwLock;
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::states::OpeningState;
@@ -114,7 +115,7 @@ pub(crate) struct Notice {
 impl PartitionPresence {
     /// What there is of `opening`; none while the partition is not owned.
     fn find(&self, opening: &OpeningId) -> Option<Found> {
-        let tables = self.tables.read().unwrap_or_else(PoisonError::into_inner);
+        let tables = self.tables.read();
         Some(match tables.as_ref()?.get(opening) {
             Some(Some(table)) => Found::Table(Arc::clone(table)),
             Some(None) => Found::Evicted,
@@ -123,17 +124,17 @@ impl PartitionPresence {
     }
 
     fn tables(&self) -> Vec<(OpeningId, Arc<PresenceTable>)> {
-        let tables = self.tables.read().unwrap_or_else(PoisonError::into_inner);
+        let tables = self.tables.read();
         let tables = tables.iter().flatten();
         tables.filter_map(|(opening, table)| Some((opening.clone(), Arc::clone(table.as_ref()?)))).collect()
     }
 
     fn set(&self, tables: Option<Tables>) {
-        *self.tables.write().unwrap_or_else(PoisonError::into_inner) = tables;
+        *self.tables.write() = tables;
     }
 
     fn change(&self, change: impl FnOnce(&mut Tables)) {
-        if let Some(tables) = self.tables.write().unwrap_or_else(PoisonError::into_inner).as_mut() {
+        if let Some(tables) = self.tables.write().as_mut() {
             change(tables);
         }
     }
@@ -273,7 +274,7 @@ impl Presence {
         wanted: impl Fn(&OpeningId) -> bool,
     ) -> Vec<Summary> {
         let Some(slot) = self.slot(partition) else { return Vec::new() };
-        let tables = slot.tables.read().unwrap_or_else(PoisonError::into_inner);
+        let tables = slot.tables.read();
         let evicted = (Load { state: OpeningState::Closed, ..Load::default() }, false);
         let summary = |(opening, table): (&OpeningId, &Option<Arc<PresenceTable>>)| {
             let (load, has_seats) = table.as_deref().map_or(evicted, PresenceTable::load);

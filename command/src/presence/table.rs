@@ -2,8 +2,8 @@
 
 use std::hash::{BuildHasher, RandomState};
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use parking_lot::{Mutex, MutexGuard};
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 use usher_opening::Refusal;
@@ -35,10 +35,6 @@ pub(super) struct PresenceTable {
     has_seats: AtomicBool,
 }
 
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl PresenceTable {
     pub(super) fn new(rules: Rules) -> Self {
         let table = Self {
@@ -60,7 +56,7 @@ impl PresenceTable {
     /// Makes room for `tickets` in all.
     pub(super) fn reserve(&self, tickets: usize) {
         for shard in &self.shards {
-            lock(shard).reserve(tickets / SHARDS);
+            shard.lock().reserve(tickets / SHARDS);
         }
     }
 
@@ -80,7 +76,7 @@ impl PresenceTable {
     /// All shards at once, for many tickets: a lock for each would cost more
     /// than what is done under it.
     pub(super) fn lock_all(&self) -> [MutexGuard<'_, Shard>; SHARDS] {
-        self.shards.each_ref().map(lock)
+        self.shards.each_ref().map(Mutex::lock)
     }
 
     /// Takes note of what is so from now on.
@@ -91,7 +87,7 @@ impl PresenceTable {
                 What::Ticket(now) => self.know(&mut shards, now, tick),
                 What::Numbers(numbers) => shards.iter_mut().for_each(|shard| shard.number(numbers)),
                 What::Rules(rules) => self.follow(*rules),
-                What::Load(load) => *lock(&self.load) = *load,
+                What::Load(load) => *self.load.lock() = *load,
                 #[allow(deprecated)]
                 What::News(_) | What::Drawn(..) => {}
                 What::HasSeats => self.has_seats.store(true, Ordering::Relaxed),
@@ -114,13 +110,13 @@ impl PresenceTable {
             self.tickets.store(now.index + 1, Ordering::Relaxed);
         }
         if is_back && !self.over.load(Ordering::Relaxed) {
-            lock(&self.back).push(now.index);
+            self.back.lock().push(now.index);
         }
     }
 
     /// The opening's load, and whether it sells seats.
     pub(super) fn load(&self) -> (Load, bool) {
-        (*lock(&self.load), self.has_seats.load(Ordering::Relaxed))
+        (*self.load.lock(), self.has_seats.load(Ordering::Relaxed))
     }
 
     fn ahead(&self, number: u32) -> u32 {
@@ -137,7 +133,7 @@ impl PresenceTable {
         let over = self.over.load(Ordering::Relaxed);
         let silent_until = |interval| tick + 1 + pace::silence_s(interval, away_after_s);
         let (fingerprint, shard) = self.place(ticket);
-        let mut shard = lock(&self.shards[shard]);
+        let mut shard = self.shards[shard].lock();
         let slot = shard.get(fingerprint).ok_or(Refusal::UnknownTicket)?;
         let state = slot.state();
         let next_in_s = match state {
@@ -150,7 +146,7 @@ impl PresenceTable {
                 if slot.returns(silent_until(pace::FRONT_S)) {
                     let index = slot.index();
                     drop(shard);
-                    lock(&self.back).push(index);
+                    self.back.lock().push(index);
                 }
                 AGAIN_S
             }
@@ -168,7 +164,7 @@ impl PresenceTable {
 
     /// Takes at most `limit` of those who are away and were heard of.
     pub(super) fn take_back(&self, limit: usize) -> Vec<u32> {
-        let mut back = lock(&self.back);
+        let mut back = self.back.lock();
         let left = back.len().saturating_sub(limit);
         back.split_off(left)
     }
@@ -179,7 +175,7 @@ impl PresenceTable {
         let mut silent = Vec::new();
         if !self.over.load(Ordering::Relaxed) {
             for shard in &self.shards {
-                lock(shard).sweep(tick, limit, &mut silent);
+                shard.lock().sweep(tick, limit, &mut silent);
             }
         }
         silent

@@ -1,8 +1,8 @@
 //! The visitors who are inside one opening, and when each was last active.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use parking_lot::{Mutex, MutexGuard};
 use usher_events::event::TicketState;
 use usher_events::ids::Ticket;
 
@@ -37,7 +37,7 @@ pub(super) struct Visits([Mutex<HashMap<Ticket, Visit>>; SHARDS]);
 
 impl Visits {
     fn shard(&self, ticket: &Ticket) -> MutexGuard<'_, HashMap<Ticket, Visit>> {
-        self.0[usize::from(ticket.0[0]) % SHARDS].lock().unwrap_or_else(PoisonError::into_inner)
+        self.0[usize::from(ticket.0[0]) % SHARDS].lock()
     }
 
     /// Follows the ticket's state in the log.
@@ -66,7 +66,7 @@ impl Visits {
         };
         let mut overdue = Vec::new();
         for shard in &self.0 {
-            let shard = shard.lock().unwrap_or_else(PoisonError::into_inner);
+            let shard = shard.lock();
             let found = shard.iter().filter_map(|(ticket, visit)| Some((*ticket, cause(visit)?)));
             overdue.extend(found.take(limit - overdue.len()));
         }

@@ -6,8 +6,10 @@
 //! and is woken by what comes.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
+
+use parking_lot::{Condvar, Mutex};
 
 use super::priority::{ByPriority, Priority};
 use super::threads::Input;
@@ -43,12 +45,6 @@ pub(super) fn inbox() -> (Sender, Receiver) {
     (Sender(Arc::clone(&inbox)), Receiver(inbox))
 }
 
-impl Inbox {
-    fn waiting(&self) -> MutexGuard<'_, Waiting> {
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
 impl Sender {
     /// Leaves `input` behind all earlier inputs of its priority.
     pub(super) fn send(&self, input: Input) -> Result<(), Ended> {
@@ -56,7 +52,7 @@ impl Sender {
             Input::Submit(_, submitted) => Priority::of(&submitted.request.command),
             _ => Priority::High,
         };
-        let mut waiting = self.0.waiting();
+        let mut waiting = self.0.waiting.lock();
         if waiting.has_ended {
             return Err(Ended);
         }
@@ -75,11 +71,10 @@ impl Receiver {
     /// Takes `at_most` inputs, high priority first. While there is none, sleeps
     /// until one comes, or until `wait` is over.
     pub(super) fn take(&self, at_most: usize, wait: Duration) -> VecDeque<Input> {
-        let mut waiting = self.0.waiting();
+        let mut waiting = self.0.waiting.lock();
         if waiting.inputs.high.is_empty() && waiting.inputs.low.is_empty() {
             waiting.is_asleep = true;
-            let woken = self.0.wake.wait_timeout_while(waiting, wait, |waiting| waiting.is_asleep);
-            waiting = woken.unwrap_or_else(PoisonError::into_inner).0;
+            self.0.wake.wait_while_for(&mut waiting, |waiting| waiting.is_asleep, wait);
             waiting.is_asleep = false;
         }
         let ByPriority { high, low } = &mut waiting.inputs;
@@ -91,7 +86,7 @@ impl Receiver {
 
 impl Drop for Receiver {
     fn drop(&mut self) {
-        let mut waiting = self.0.waiting();
+        let mut waiting = self.0.waiting.lock();
         waiting.has_ended = true;
         let inputs = std::mem::take(&mut waiting.inputs);
         drop(waiting);

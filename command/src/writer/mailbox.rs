@@ -1,9 +1,10 @@
 //! Where commands come in: a bounded number per partition and priority, refused early.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot, watch};
 use usher_events::event::{Beacon, KeyChange, KeysChanged};
 use usher_events::ids::{CommandId, OpeningId, Ticket};
@@ -129,12 +130,6 @@ struct Mailbox {
     beacons: watch::Sender<Vec<(OpeningId, Beacon)>>,
 }
 
-impl Mailbox {
-    fn fault(&self) -> MutexGuard<'_, Option<String>> {
-        self.fault.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
 impl Writers {
     /// Mailboxes that lead to `inboxes`, one for each partition.
     pub(super) fn new(config: &WriterConfig, inboxes: Vec<Sender>, presence: Arc<Presence>) -> Self {
@@ -201,7 +196,7 @@ impl Writers {
     pub fn ownerless(&self) -> Vec<(PartitionId, Option<String>)> {
         let mailboxes = (0..).zip(&self.shared.mailboxes);
         let ownerless = mailboxes.filter(|(_, mailbox)| *mailbox.owner.borrow() == Owner::Nobody);
-        ownerless.map(|(id, mailbox)| (id, mailbox.fault().clone())).collect()
+        ownerless.map(|(id, mailbox)| (id, mailbox.fault.lock().clone())).collect()
     }
 
     /// Sets who owns a partition.
@@ -213,13 +208,13 @@ impl Writers {
 
     /// Whether something keeps this instance from owning a partition.
     pub(super) fn is_hindered(&self, partition: PartitionId) -> bool {
-        self.mailbox(partition).is_some_and(|mailbox| mailbox.fault().is_some())
+        self.mailbox(partition).is_some_and(|mailbox| mailbox.fault.lock().is_some())
     }
 
     /// Sets what keeps this instance from owning a partition.
     pub(super) fn set_fault(&self, partition: PartitionId, fault: Option<String>) {
         if let Some(mailbox) = self.mailbox(partition) {
-            *mailbox.fault() = fault;
+            *mailbox.fault.lock() = fault;
         }
     }
 

@@ -5,11 +5,12 @@
 
 mod roles;
 
-use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
+use std::sync::Arc;
 
 use axum::http::{HeaderMap, header};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use parking_lot::{RwLock, RwLockReadGuard};
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
@@ -139,19 +140,19 @@ impl Keys {
     /// From now on these are the configured keys.
     pub fn replace(&self, keys: &Self) {
         let keys = keys.configured();
-        self.keys.write().unwrap_or_else(PoisonError::into_inner).configured = keys;
+        self.keys.write().configured = keys;
     }
 
     /// From now on `made` are valid beside the configured keys, and of both none that is `withdrawn`.
     pub fn amend(&self, made: impl Iterator<Item = KeyConfig>, revoked: Vec<Hash>) {
         let made = made.map(|config| Arc::new(Key { name: config.name.as_str().into(), config })).collect();
-        let mut known = self.keys.write().unwrap_or_else(PoisonError::into_inner);
+        let mut known = self.keys.write();
         (known.made, known.revoked, known.is_suspended) = (made, revoked, false);
     }
 
     /// Responds to every API key with 503 until [`Keys::amend`] says which are revoked.
     pub fn suspend(&self) {
-        self.keys.write().unwrap_or_else(PoisonError::into_inner).is_suspended = true;
+        self.keys.write().is_suspended = true;
     }
 
     /// Those of the settings.
@@ -160,7 +161,7 @@ impl Keys {
     }
 
     fn all(&self) -> RwLockReadGuard<'_, Known> {
-        self.keys.read().unwrap_or_else(PoisonError::into_inner)
+        self.keys.read()
     }
 
     /// A key that is given in clear, of which only the hash is kept.

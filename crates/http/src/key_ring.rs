@@ -2,13 +2,14 @@
 //! the same ring: the first key signs, and all are published.
 
 use std::fmt;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use jsonwebtoken::{Algorithm, DecodingKey, Header};
+use parking_lot::RwLock;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Serialize;
 use serde_json::json;
@@ -105,13 +106,13 @@ impl KeyRing {
     /// replaced has nothing refused, since the ring has both for a while.
     pub fn replace(&self, keys: &Self) {
         let keys = keys.ring().keys.clone();
-        let mut ring = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        let mut ring = self.0.write();
         *ring = Ring::new(keys, ring.retained.clone());
     }
 
     /// Sets the former keys that stay published and valid for verification.
     pub fn retain(&self, retained: Vec<PublicKey>) {
-        let mut ring = self.0.write().unwrap_or_else(PoisonError::into_inner);
+        let mut ring = self.0.write();
         *ring = Ring::new(ring.keys.clone(), retained);
     }
 
@@ -133,7 +134,7 @@ impl KeyRing {
     }
 
     fn ring(&self) -> Arc<Ring> {
-        Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.0.read())
     }
 
     /// The public keys, as a JSON Web Key Set (RFC 7517).

@@ -1,8 +1,8 @@
 //! The routes for operators: health, metrics, the interface's description.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
 
 use axum::extract::State;
 use axum::http::{HeaderValue, StatusCode, header};
@@ -10,6 +10,7 @@ use axum::response::{Html, IntoResponse, Response};
 use axum::routing::get;
 use axum::{Json, Router};
 use metrics_exporter_prometheus::PrometheusHandle;
+use parking_lot::RwLock;
 use serde::Serialize;
 
 /// The parts of this process that must be well before it is ready.
@@ -57,7 +58,7 @@ impl Readiness {
     }
 
     fn note(&self, part: &'static str, state: Part) {
-        self.parts.write().unwrap_or_else(PoisonError::into_inner).insert(part, state);
+        self.parts.write().insert(part, state);
     }
 
     /// Whether requests may be sent here.
@@ -71,7 +72,7 @@ impl Readiness {
     }
 
     fn look(&self) -> Ready {
-        let parts = self.parts.read().unwrap_or_else(PoisonError::into_inner);
+        let parts = self.parts.read();
         Ready {
             ready: parts.values().all(|state| state.ready),
             parts: parts.iter().map(|(part, state)| (*part, state.fault.clone())).collect(),

@@ -17,9 +17,10 @@ mod window;
 use std::fs::{File, TryLockError};
 use std::io;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use tokio::sync::watch;
 use tracing::info;
 
@@ -122,18 +123,18 @@ impl EmbeddedLog {
     /// Takes over appends of another log, as they are there. For copies: no
     /// writer may be at work, and what comes must go on where each partition ends.
     pub fn restore(&self, appends: &[Appended]) -> Result<(), AppendError> {
-        let mut pen = self.pen.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut pen = self.pen.lock();
         self.file.restore(&mut pen, appends).map_err(|fault| AppendError::Unknown(fault.to_string()))
     }
 
     /// Removes the preallocated space after the last record.
     pub fn trim(&self) -> io::Result<()> {
-        self.file.trim(&self.pen.lock().unwrap_or_else(PoisonError::into_inner))
+        self.file.trim(&self.pen.lock())
     }
 
     /// Makes the records durable; the offset of the first one.
     fn commit(&self, partition: Partition, records: Vec<Record>) -> Result<Offset, AppendError> {
-        let mut pen = self.pen.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut pen = self.pen.lock();
         if self.failed.borrow().is_some() {
             return Err(AppendError::Terminal("the log's storage failed earlier".to_owned()));
         }

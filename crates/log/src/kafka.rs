@@ -26,10 +26,11 @@ mod topic;
 mod watermarks;
 mod work_group;
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use rdkafka::ClientConfig;
 use rdkafka::config::RDKafkaLogLevel;
 use rdkafka::consumer::BaseConsumer;
@@ -227,7 +228,7 @@ impl Log for KafkaLog {
         }
         let slot = &self.producers[partition as usize % self.producers.len()];
         // Held until the records are queued, so that the producer is not replaced as idle meanwhile.
-        let mut slot = slot.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut slot = slot.lock();
         match self.producer(&mut slot) {
             Ok(producer) => {
                 let refused = producer.send(partition, records, reports);

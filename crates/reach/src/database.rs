@@ -1,10 +1,11 @@
 //! Connections to Postgres, with a password that may be replaced.
 
 use std::ops::Deref;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use futures::future::BoxFuture;
 use futures::stream::{self, BoxStream, StreamExt, TryStreamExt};
+use parking_lot::Mutex;
 use sqlx::pool::PoolConnection;
 use sqlx::postgres::{
     PgConnectOptions, PgPool, PgPoolOptions, PgQueryResult, PgRow, PgStatement, PgTypeInfo,
@@ -50,7 +51,7 @@ impl Database {
 
     /// Has new connections made as the server is reached now; how that is.
     fn now(&self) -> Arc<PgConnectOptions> {
-        let mut used = self.used.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut used = self.used.lock();
         if self.server.is_old(&used) {
             *used = self.server.get();
             self.pool.set_connect_options((**used).clone());

@@ -1,7 +1,6 @@
 //! Openings that are over rest, when nobody needs them.
 
 use std::path::{Path, PathBuf};
-use std::sync::PoisonError;
 use std::time::Duration;
 
 use tokio::time::{Instant, MissedTickBehavior, interval_at};
@@ -25,7 +24,7 @@ impl<P: Part> MemoryStore<P> {
     pub(crate) fn evict(&self, shelf: &Shelf) -> Result<(), Fault> {
         for state in self.partitions.iter() {
             let found: Vec<_> = {
-                let state = state.read().unwrap_or_else(PoisonError::into_inner);
+                let state = state.read();
                 let over = state.openings.iter().filter(|(opening, _)| !state.current.contains(*opening));
                 over.filter_map(|(opening, stored)| Some((opening.clone(), stored.look()?))).collect()
             };
@@ -34,7 +33,7 @@ impl<P: Part> MemoryStore<P> {
                     Some(shelved) => shelved,
                     None => part.put(shelf, &self.common)?,
                 };
-                let mut state = state.write().unwrap_or_else(PoisonError::into_inner);
+                let mut state = state.write();
                 if let Some(stored) = state.openings.get_mut(&opening) {
                     stored.evict(&part, shelved);
                 }

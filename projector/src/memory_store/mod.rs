@@ -11,8 +11,9 @@ mod stored;
 
 use std::collections::{BTreeSet, HashMap};
 use std::fmt::Debug;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
+use parking_lot::RwLock;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tracing::warn;
@@ -181,7 +182,7 @@ impl<P: Part> MemoryStore<P> {
         partition: Partition,
         read: impl FnOnce(&PartitionState<P>) -> T,
     ) -> Result<T, ViewError> {
-        Ok(read(&self.state(partition)?.read().unwrap_or_else(PoisonError::into_inner)))
+        Ok(read(&self.state(partition)?.read()))
     }
 
     pub(crate) fn write<T>(
@@ -190,7 +191,7 @@ impl<P: Part> MemoryStore<P> {
         write: impl FnOnce(&mut PartitionState<P>) -> Result<T, StoreError>,
     ) -> Result<T, StoreError> {
         let state = self.state(partition).map_err(|error| StoreError::Unavailable(error.reason))?;
-        write(&mut state.write().unwrap_or_else(PoisonError::into_inner))
+        write(&mut state.write())
     }
 
     /// How far `partition` is.
@@ -210,7 +211,7 @@ impl<P: Part> MemoryStore<P> {
     pub(crate) fn openings(&self) -> Result<Vec<OpeningId>, ViewError> {
         let mut openings = Vec::new();
         for state in self.partitions.iter() {
-            let state = state.read().unwrap_or_else(PoisonError::into_inner);
+            let state = state.read();
             state.whole()?;
             openings.extend(state.openings.keys().cloned());
         }
@@ -220,8 +221,7 @@ impl<P: Part> MemoryStore<P> {
 
     /// How many openings are in memory whole.
     pub(crate) fn awake(&self) -> usize {
-        let partitions =
-            self.partitions.iter().map(|state| state.read().unwrap_or_else(PoisonError::into_inner));
+        let partitions = self.partitions.iter().map(|state| state.read());
         partitions.map(|state| state.openings.values().filter(|stored| stored.part().is_some()).count()).sum()
     }
 
@@ -261,7 +261,7 @@ impl<P: Part> MemoryStore<P> {
     ) -> Result<AsOf<T>, ViewError> {
         loop {
             self.wake(opening, partition).await?;
-            let state = self.state(partition)?.read().unwrap_or_else(PoisonError::into_inner);
+            let state = self.state(partition)?.read();
             state.whole()?;
             let stored = state.openings.get(opening);
             let part = stored.and_then(Stored::ask);
@@ -297,7 +297,7 @@ impl<P: Part> MemoryStore<P> {
                 return Err(unreadable::<P>(fault));
             }
         };
-        let mut state = self.state(partition)?.write().unwrap_or_else(PoisonError::into_inner);
+        let mut state = self.state(partition)?.write();
         if let Some(stored) = state.openings.get_mut(opening) {
             stored.wake(part, &shelved);
         }
@@ -311,7 +311,7 @@ impl<P: Part> MemoryStore<P> {
             target: LOG_TARGET, view = P::VIEW, partition, %fault,
             "failed to reload an evicted opening; replaying the log"
         );
-        let mut state = self.state(partition)?.write().unwrap_or_else(PoisonError::into_inner);
+        let mut state = self.state(partition)?.write();
         let stood = state.checkpoint.position.max(state.stood);
         *state = PartitionState { stood, ..PartitionState::default() };
         Ok(())

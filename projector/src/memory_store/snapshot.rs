@@ -4,7 +4,7 @@
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use tracing::{info, warn};
@@ -176,7 +176,7 @@ impl<P: Part> MemoryStore<P> {
         let Some(snapshots) = &self.snapshots else { return Ok(()) };
         for (partition, state) in (0u32..).zip(self.partitions.iter()) {
             let moment = {
-                let state = state.read().unwrap_or_else(PoisonError::into_inner);
+                let state = state.read();
                 let is_due = state.whole().is_ok() && state.taken.is_old(state.checkpoint.position, when);
                 is_due.then(|| Moment::of(&state))
             };
@@ -204,7 +204,7 @@ impl<P: Part> MemoryStore<P> {
                 }
                 Err(fault) => return Err(fault),
             };
-            state.write().unwrap_or_else(PoisonError::into_inner).taken = Taken { position, bytes };
+            state.write().taken = Taken { position, bytes };
         }
         Ok(())
     }

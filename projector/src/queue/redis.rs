@@ -24,7 +24,7 @@ mod tests;
 mod tickets;
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use ::redis::{
     Client, ClientTlsConfig, ConnectionAddr, ErrorKind, IntoConnectionInfo, RedisError, Script,
@@ -32,6 +32,7 @@ use ::redis::{
 };
 use async_trait::async_trait;
 use futures::{StreamExt, TryStreamExt, stream};
+use parking_lot::Mutex;
 use usher_events::ids::OpeningId;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition};
@@ -269,18 +270,18 @@ impl RedisQueues {
     }
 
     fn known(&self, partition: Partition, opening: &OpeningId) -> Offset {
-        let positions = self.positions.lock().unwrap_or_else(PoisonError::into_inner);
+        let positions = self.positions.lock();
         positions.get(&partition).and_then(|known| known.get(opening)).copied().unwrap_or(0)
     }
 
     fn note(&self, partition: Partition, positions: Vec<(OpeningId, Offset)>) {
-        let mut known = self.positions.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut known = self.positions.lock();
         known.entry(partition).or_default().extend(positions);
     }
 
     /// Nothing that was known of a partition's openings may be so any more.
     fn forget(&self, partition: Partition) {
-        self.positions.lock().unwrap_or_else(PoisonError::into_inner).remove(&partition);
+        self.positions.lock().remove(&partition);
     }
 
     /// Applies the events of one opening from its position on; its position

@@ -3,10 +3,11 @@
 mod moving;
 
 use std::collections::HashMap;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use parking_lot::RwLock;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -173,7 +174,7 @@ impl Tables for PostgresOutbox {
     }
 
     async fn write(&self, connection: &mut PgConnection, batch: &Batch) -> Result<(), Fault> {
-        let known = self.known.read().unwrap_or_else(PoisonError::into_inner).clone();
+        let known = self.known.read().clone();
         let is_known = |receiver: &str, located: &Located| {
             known.get(receiver).is_some_and(|since| located.event.at() >= *since)
         };
@@ -235,7 +236,7 @@ impl Outbox for PostgresOutbox {
         let rows = rows.fetch_all(&self.checkpoints.pool).await.map_err(away)?;
         let since = |row: &PgRow| Ok((row.try_get("name")?, Timestamp(row.try_get("since")?)));
         let known: Result<_, sqlx::Error> = rows.iter().map(since).collect();
-        *self.known.write().unwrap_or_else(PoisonError::into_inner) = known.map_err(away)?;
+        *self.known.write() = known.map_err(away)?;
         Ok(())
     }
 

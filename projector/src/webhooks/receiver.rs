@@ -1,11 +1,11 @@
 //! Who is told, where, and how they know that it is us.
 
 use std::fmt;
-use std::sync::{PoisonError, RwLock};
 
 use axum::http::Uri;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use parking_lot::RwLock;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 use standardwebhooks::Webhook;
@@ -126,8 +126,8 @@ impl Receiver {
 
     /// From now on it is told with the secrets of `other`.
     pub fn sign_as(&self, other: Self) {
-        let signers = other.signers.into_inner().unwrap_or_else(PoisonError::into_inner);
-        *self.signers.write().unwrap_or_else(PoisonError::into_inner) = signers;
+        let signers = other.signers.into_inner();
+        *self.signers.write() = signers;
     }
 
     /// What operators call it.
@@ -144,7 +144,7 @@ impl Receiver {
 
     /// The signatures of a message that is sent now, with each secret.
     pub(crate) fn sign(&self, message: &Message, now: Timestamp) -> Result<String, String> {
-        let signers = self.signers.read().unwrap_or_else(PoisonError::into_inner);
+        let signers = self.signers.read();
         let signatures = signers
             .iter()
             .map(|signer| signer.sign(&message.id, now.0.div_euclid(1_000), message.body.as_bytes()));

@@ -1,10 +1,11 @@
 //! The list of openings: whole, only those that are on or to come, or by pages.
 
 use std::collections::{BTreeMap, HashSet};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use futures::future::try_join_all;
 use futures::{StreamExt, TryStreamExt, stream};
+use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use usher_events::ids::OpeningId;
@@ -90,7 +91,7 @@ impl Lists {
     /// The slot of what is asked for; the one that was not asked for the
     /// longest makes room.
     fn slot(&self, asked: &ListQuery) -> Arc<Slot<Listed>> {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut kept = self.kept.lock();
         let known = kept.iter().position(|(known, _)| known == asked).map(|at| kept.remove(at));
         let newest = known.unwrap_or_else(|| (asked.clone(), Arc::default()));
         let slot = Arc::clone(&newest.1);

@@ -3,9 +3,10 @@
 //! queue view notes it: a join costs nothing here.
 
 use std::collections::{BTreeSet, HashMap};
-use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use parking_lot::RwLock;
 use serde::Serialize;
 use serde_json::value::RawValue;
 use sha2::{Digest, Sha256};
@@ -224,7 +225,7 @@ impl Notes {
     /// With what is noted since.
     fn and(&self, since: HallChanges) -> Self {
         let newest = since.seats.values().copied().max().unwrap_or(0);
-        let mut changes = self.seats.write().unwrap_or_else(PoisonError::into_inner);
+        let mut changes = self.seats.write();
         since.seats.into_iter().for_each(|(showing, at)| changes.note(showing, at));
         let seats = Arc::clone(&self.seats);
         // A view that is made anew says an earlier position than it did before.
@@ -244,18 +245,15 @@ impl Notes {
 
     /// Whether the seats of `showing` are as they were at `position`.
     pub(crate) fn seats_as_at(&self, showing: &ShowingId, position: Offset) -> bool {
-        self.lists_as_at(position) && self.seats().by_showing.get(showing).is_none_or(|at| *at <= position)
+        self.lists_as_at(position)
+            && self.seats.read().by_showing.get(showing).is_none_or(|at| *at <= position)
     }
 
     /// The showings whose seats changed after `position`.
     fn changed_since(&self, position: Offset) -> Vec<ShowingId> {
-        let seats = self.seats();
+        let seats = self.seats.read();
         let newer = seats.in_order.iter().rev().take_while(|(at, _)| *at > position);
         newer.map(|(_, showing)| showing.clone()).collect()
-    }
-
-    fn seats(&self) -> RwLockReadGuard<'_, SeatChanges> {
-        self.seats.read().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -2,8 +2,9 @@
 //! people in by: who waits should know it, and who thinks of joining.
 
 use std::collections::{BTreeMap, HashMap};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::{Mutex, MutexGuard};
 use usher_events::ids::{OpeningId, PlanName, SeatId, ShowingId};
 use usher_events::plan::{Plan, SeatKind, Showing};
 use usher_events::policy::Policy;
@@ -50,7 +51,7 @@ struct Premises {
 
 impl OnlyReserved {
     fn lock(&self) -> MutexGuard<'_, HashMap<ShowingId, (Offset, Premises)>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 }
 

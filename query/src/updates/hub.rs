@@ -1,8 +1,9 @@
 //! All streams, by the opening that they tell of.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
 use usher_events::ids::{OpeningId, ShowingId};
@@ -53,10 +54,6 @@ impl Hub {
         Self { watched: Mutex::default(), beginning: tokio::sync::Mutex::default(), permits, stop }
     }
 
-    fn watched(&self) -> MutexGuard<'_, HashMap<OpeningId, Watched>> {
-        self.watched.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// A permit for one more connection.
     pub(super) fn permit(&self) -> Result<Permit, Problem> {
         let permit = Arc::clone(&self.permits).try_acquire_owned().map_err(|_| {
@@ -69,20 +66,20 @@ impl Hub {
 
     /// Something of `opening` changed.
     pub(crate) fn changed(&self, opening: &OpeningId) {
-        if let Some(watched) = self.watched().get(opening) {
+        if let Some(watched) = self.watched.lock().get(opening) {
             watched.changed.notify_one();
         }
     }
 
     /// Listens to the stream of `topic`, if there is one.
     pub(super) fn listen(&self, opening: &OpeningId, topic: &Topic, seen: Seen) -> Option<Beginning> {
-        Some(self.watched().get(opening)?.streams.get(topic)?.listen(seen))
+        Some(self.watched.lock().get(opening)?.streams.get(topic)?.listen(seen))
     }
 
     /// Adds a stream. Where nobody tells of the opening yet, somebody must:
     /// whenever this is notified.
     pub(super) fn add(&self, opening: &OpeningId, topic: Topic, stream: Arc<Stream>) -> Option<Arc<Notify>> {
-        let mut all = self.watched();
+        let mut all = self.watched.lock();
         let is_new = !all.contains_key(opening);
         let watched = all.entry(opening.clone()).or_default();
         watched.streams.insert(topic, stream);
@@ -91,7 +88,7 @@ impl Hub {
 
     /// The streams of `opening`.
     pub(super) fn streams(&self, opening: &OpeningId) -> Vec<(Topic, Arc<Stream>)> {
-        let watched = self.watched();
+        let watched = self.watched.lock();
         let streams = watched.get(opening).into_iter().flat_map(|watched| &watched.streams);
         streams.map(|(topic, stream)| (topic.clone(), Arc::clone(stream))).collect()
     }
@@ -100,7 +97,7 @@ impl Hub {
     /// streams of `opening` go that nobody listens to any more; whether others
     /// are left. Whoever comes later begins new ones.
     pub(super) fn tidy(&self, opening: &OpeningId) -> bool {
-        let mut all = self.watched();
+        let mut all = self.watched.lock();
         let Some(watched) = all.get_mut(opening) else { return false };
         watched.streams.values().for_each(|stream| stream.beat_if_quiet());
         watched.streams.retain(|_, stream| stream.is_wanted());
@@ -113,6 +110,6 @@ impl Hub {
 
     /// Ends all streams of `opening`.
     pub(super) fn end(&self, opening: &OpeningId) {
-        self.watched().remove(opening);
+        self.watched.lock().remove(opening);
     }
 }

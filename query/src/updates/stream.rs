@@ -2,10 +2,10 @@
 //! for those who lost their connection.
 
 use std::collections::VecDeque;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use bytes::Bytes;
+use parking_lot::Mutex;
 use tokio::sync::broadcast;
 use tokio::time::Instant;
 use usher_log::record::Offset;
@@ -107,36 +107,32 @@ impl Stream {
         Self { recent: Mutex::new(Recent::new(first)), events: broadcast::Sender::new(MOST_BEHIND) }
     }
 
-    fn recent(&self) -> MutexGuard<'_, Recent> {
-        self.recent.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// How far it is.
     pub(super) fn at(&self) -> Id {
-        self.recent().at
+        self.recent.lock().at
     }
 
     /// Whether the newest status says this already.
     pub(super) fn says(&self, content: u64) -> bool {
-        self.recent().said == content
+        self.recent.lock().said == content
     }
 
     /// Whether the seats need not be looked at: they are as they were at the
     /// position up to which they are known.
     pub(super) fn knows_seats(&self, is_as_at: impl FnOnce(Offset) -> bool) -> bool {
-        let (position, looked_at) = self.recent().known;
+        let (position, looked_at) = self.recent.lock().known;
         looked_at.elapsed() < SURE_EVERY && is_as_at(position)
     }
 
     /// The seats are at the same version still.
     pub(super) fn looked_at_seats(&self, position: Offset) {
-        self.recent().known = (position, Instant::now());
+        self.recent.lock().known = (position, Instant::now());
     }
 
     /// Shows that the connection is well where nothing else was told for long.
     /// An event, as it also wakes a hidden page, whose own timers browsers hold up.
     pub(super) fn beat_if_quiet(&self) {
-        let mut recent = self.recent();
+        let mut recent = self.recent.lock();
         if recent.told_at.elapsed() >= BEAT_EVERY {
             recent.told_at = Instant::now();
             drop(self.events.send(Bytes::from_static(b"event: beat\ndata: {}\n\n")));
@@ -145,7 +141,7 @@ impl Stream {
 
     /// Whether somebody listens, or did lately.
     pub(super) fn is_wanted(&self) -> bool {
-        let mut recent = self.recent();
+        let mut recent = self.recent.lock();
         if self.events.receiver_count() > 0 {
             recent.heard_at = Instant::now();
         }
@@ -155,7 +151,7 @@ impl Stream {
     /// Listens from what was `seen` on: nothing is missed and nothing comes
     /// twice between what is sent first and what follows.
     pub(super) fn listen(&self, seen: Seen) -> Beginning {
-        let recent = self.recent();
+        let recent = self.recent.lock();
         let first = match seen {
             Seen::Nothing => recent.whole(),
             Seen::UpTo(id) => recent.after(id).unwrap_or_else(|| recent.reset()),
@@ -166,7 +162,7 @@ impl Stream {
 
     /// Tells a status.
     pub(super) fn tell_status(&self, status: Said) {
-        let mut recent = self.recent();
+        let mut recent = self.recent.lock();
         recent.at.position = status.position;
         recent.said = status.content;
         let id = recent.at;
@@ -177,7 +173,7 @@ impl Stream {
 
     /// Tells changes of seats that lead from the version before to `seats_at`.
     pub(super) fn tell_seats(&self, changes: &[u8], seats_at: SeatsAt) {
-        let mut recent = self.recent();
+        let mut recent = self.recent.lock();
         let since = recent.at.version.replace(seats_at.version);
         let id = recent.at;
         recent.known = (seats_at.position, Instant::now());
@@ -187,7 +183,7 @@ impl Stream {
 
     /// Begins anew: the views went back, and what was told may not be so.
     pub(super) fn begin_again(&self, first: First) {
-        let mut recent = self.recent();
+        let mut recent = self.recent.lock();
         *recent = Recent { heard_at: recent.heard_at, ..Recent::new(first) };
         recent.reset().into_iter().for_each(|frame| drop(self.events.send(frame)));
     }
@@ -346,7 +342,7 @@ mod tests {
         for version in 7..20 {
             stream.tell_seats(&large, seats(version));
         }
-        assert!(stream.recent().bytes <= MOST_KEPT_BYTES);
+        assert!(stream.recent.lock().bytes <= MOST_KEPT_BYTES);
         assert_eq!(first(&stream, Seen::Nothing), ["status 12-5", "seats 12-19"]);
         assert_eq!(first(&stream, Seen::UpTo(id(12, 17))), ["seats 12-18", "seats 12-19"]);
     }

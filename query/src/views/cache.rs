@@ -4,12 +4,13 @@
 use std::collections::HashMap;
 use std::future::Future;
 use std::hash::Hash;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 #[cfg(not(test))]
 use std::time::Instant;
 
+use parking_lot::RwLock;
 // Unit tests control the clock.
 #[cfg(test)]
 use tokio::time::Instant;
@@ -79,7 +80,7 @@ impl<V> Slot<V> {
     }
 
     fn kept(&self) -> Option<Arc<Cached<V>>> {
-        self.kept.read().unwrap_or_else(PoisonError::into_inner).clone()
+        self.kept.read().clone()
     }
 
     /// The kept answer, if it is good enough.
@@ -114,7 +115,7 @@ impl<V> Slot<V> {
             let (seen, read_at) = (self.changes.load(Ordering::Relaxed), Instant::now());
             let (value, position) = read(self.kept()).await?;
             let kept = Arc::new(Cached { value, position, read_at, seen });
-            *self.kept.write().unwrap_or_else(PoisonError::into_inner) = Some(Arc::clone(&kept));
+            *self.kept.write() = Some(Arc::clone(&kept));
             Ok(kept)
         })
         .await
@@ -144,13 +145,13 @@ impl<K, V> Default for Cache<K, V> {
 impl<K: Hash + Eq + Clone, V> Cache<K, V> {
     /// Something of `opening` changed.
     pub(crate) fn changed(&self, opening: &OpeningId) {
-        let slots = self.slots.read().unwrap_or_else(PoisonError::into_inner);
+        let slots = self.slots.read();
         slots.get(opening).into_iter().flat_map(HashMap::values).for_each(|slot| slot.changed());
     }
 
     /// Drops everything of some openings, so that no later read builds on it.
     pub(crate) fn forget(&self, is_stale: impl Fn(&OpeningId) -> bool) {
-        self.slots.write().unwrap_or_else(PoisonError::into_inner).retain(|opening, _| !is_stale(opening));
+        self.slots.write().retain(|opening, _| !is_stale(opening));
     }
 
     /// The answer at `key`; see [`Slot::get`].
@@ -169,17 +170,17 @@ impl<K: Hash + Eq + Clone, V> Cache<K, V> {
 
     /// What is kept at `key`, however old: nothing is read.
     pub(crate) fn known(&self, opening: &OpeningId, key: &K) -> Option<Arc<Cached<V>>> {
-        let slots = self.slots.read().unwrap_or_else(PoisonError::into_inner);
+        let slots = self.slots.read();
         slots.get(opening)?.get(key)?.kept()
     }
 
     fn slot(&self, opening: &OpeningId, key: K) -> Arc<Slot<V>> {
-        let slots = self.slots.read().unwrap_or_else(PoisonError::into_inner);
+        let slots = self.slots.read();
         if let Some(slot) = slots.get(opening).and_then(|slots| slots.get(&key)) {
             return Arc::clone(slot);
         }
         drop(slots);
-        let mut slots = self.slots.write().unwrap_or_else(PoisonError::into_inner);
+        let mut slots = self.slots.write();
         // Strangers choose openings and showings: what is kept stays bounded.
         if slots.values().map(HashMap::len).sum::<usize>() >= MOST {
             make_room(&mut slots);
@@ -263,7 +264,7 @@ mod tests {
         for key in 0..10_000 {
             cache.get(&opening(), key, Wanted::at(0), |_| async { Ok::<_, ()>((0, 0)) }).await.unwrap();
         }
-        let kept = cache.slots.read().unwrap().values().map(HashMap::len).sum::<usize>();
+        let kept = cache.slots.read().values().map(HashMap::len).sum::<usize>();
         assert!(kept <= MOST, "{kept}");
     }
 }

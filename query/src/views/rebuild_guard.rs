@@ -1,9 +1,10 @@
 //! Views that are filled again, after their store lost them: what they say is of
 //! long ago, and whoever is not in them yet may well have a place or seats.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use tokio::time::Instant;
 use usher_http::problem::Problem;
 use usher_log::Partition;
@@ -74,12 +75,6 @@ struct Slot {
     looking: tokio::sync::Mutex<()>,
 }
 
-impl Slot {
-    fn known(&self) -> MutexGuard<'_, Known> {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
 /// How far all views are.
 #[derive(Debug)]
 pub(crate) struct RebuildGuard(Vec<Slot>);
@@ -96,7 +91,7 @@ impl RebuildGuard {
     /// Refuses an answer from a view that is being filled, or was never looked at.
     fn check(&self, partition: Partition, views: Views) -> Result<(), Problem> {
         let Some(slot) = self.slot(partition) else { return Ok(()) };
-        let known = *slot.known();
+        let known = *slot.known.lock();
         let queue = known.queue.filter(|_| views != Views::Booking);
         let booking = known.booking.filter(|_| views != Views::Queue);
         match queue.into_iter().chain(booking).find(|view| !view.is_filled()) {
@@ -110,7 +105,7 @@ impl RebuildGuard {
     /// view may have been lost since the last look.
     pub(crate) fn had(&self, partition: Partition, position: Offset) -> Result<(), Problem> {
         let Some(slot) = self.slot(partition) else { return Ok(()) };
-        let Known { queue, booking, .. } = *slot.known();
+        let Known { queue, booking, .. } = *slot.known.lock();
         // Nothing at all is too little for whoever had something, however short ago.
         let had = |view: View| if position == 0 { view.had } else { view.earlier.0 };
         let had = queue.into_iter().chain(booking).map(had).min().unwrap_or(0);
@@ -120,7 +115,7 @@ impl RebuildGuard {
     /// Takes note of how far the views of `partition` are; whether they are filled.
     fn look(&self, partition: Partition, progress: &[Progress], now: Instant) -> bool {
         let Some(slot) = self.slot(partition) else { return true };
-        let mut known = slot.known();
+        let mut known = slot.known.lock();
         let end = progress.iter().filter_map(|known| known.end).map(|end| end.offset).max().unwrap_or(0);
         let mut is_filled = true;
         known.looked_at = Some(now);
@@ -149,7 +144,7 @@ impl Parts {
         let Err(_) = self.rebuild_guard.check(partition, views) else { return Ok(()) };
         let Some(slot) = self.rebuild_guard.slot(partition) else { return Ok(()) };
         let _one_for_all = slot.looking.lock().await;
-        let looked_at = slot.known().looked_at;
+        let looked_at = slot.known.lock().looked_at;
         if looked_at.is_none_or(|at| at.elapsed() >= JUST_NOW) {
             Box::pin(self.look_at(partition)).await;
         }

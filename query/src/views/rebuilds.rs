@@ -3,8 +3,9 @@
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError, RwLock, Weak};
+use std::sync::{Arc, Weak};
 
+use parking_lot::RwLock;
 use usher_events::ids::OpeningId;
 use usher_http::problem::Problem;
 use usher_http::server::Readiness;
@@ -30,7 +31,7 @@ impl Rebuilds {
 
     /// 503 while one of `views` is being rebuilt.
     pub(crate) fn check(&self, partition: Partition, views: &[&'static str]) -> Result<(), Problem> {
-        let running = self.running.read().unwrap_or_else(PoisonError::into_inner);
+        let running = self.running.read();
         let Some(view) = views.iter().find(|view| running.contains(&(**view, partition))) else {
             return Ok(());
         };
@@ -44,7 +45,7 @@ impl Rebuilds {
     }
 
     fn update(&self, view: &'static str, generations: &[Generation], readiness: &Readiness) {
-        let mut running = self.running.write().unwrap_or_else(PoisonError::into_inner);
+        let mut running = self.running.write();
         let were_running = !running.is_empty();
         running.retain(|(other, _)| *other != view);
         let rebuilding = (0..).zip(generations).filter(|(_, generation)| generation.rebuilding);

@@ -3,12 +3,13 @@
 
 use std::collections::{BTreeMap, VecDeque};
 use std::net::IpAddr;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use axum::Json;
 use axum::extract::State;
 use axum::http::HeaderMap;
+use parking_lot::Mutex;
 use serde::Serialize;
 use tokio_util::sync::CancellationToken;
 use usher_events::time::Timestamp;
@@ -151,7 +152,7 @@ pub(super) fn routes(staff: &Staff, around: &Surroundings, stop: &CancellationTo
             let behind_proxy = rates.as_ref().and_then(|rates| rates.refused_behind_proxy());
             let count = Count { at: begun.elapsed(), behind_proxy, ..Count::of(&metrics.render()) };
             if let Some(oldest) = counts.back() {
-                *kept.traffic.lock().unwrap_or_else(PoisonError::into_inner) = count.since(oldest);
+                *kept.traffic.lock() = count.since(oldest);
             }
             counts.push_front(count);
             counts.truncate(COUNTS - 1);
@@ -183,7 +184,7 @@ async fn vitals(
     Ok(Json(VitalsDocument {
         instance: state.instance,
         role: state.role,
-        traffic: state.traffic.lock().unwrap_or_else(PoisonError::into_inner).clone(),
+        traffic: state.traffic.lock().clone(),
         clock_off_ms,
         server_time: Timestamp::now().to_rfc3339(),
         unwell: state.readiness.unwell().into_iter().filter(|part| *part != DEFERRED_PART).collect(),

@@ -1,10 +1,11 @@
 //! Keeps the register the same in the log, in the store and in memory. Requests are
 //! authenticated from memory, so none waits for the database.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use tokio::time::timeout;
 use tracing::{info, warn};
 use usher_command::http::CommandState;
@@ -81,12 +82,12 @@ impl Registrar {
     }
 
     fn known(&self) -> Known {
-        self.known.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.known.lock().clone()
     }
 
     /// Merges `more` into memory and enforces the result.
     fn learn(&self, more: &Register, is_complete: bool) {
-        let mut known = self.known.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut known = self.known.lock();
         known.register.add(more.changes());
         known.is_complete |= is_complete;
         let register = &known.register;

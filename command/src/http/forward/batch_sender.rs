@@ -1,11 +1,12 @@
 //! Sends visitors' commands to their owner in batches.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use axum::http::{Response, StatusCode};
 use bytes::Bytes;
+use parking_lot::{Mutex, MutexGuard};
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
 use usher_events::ids::OpeningId;
 use usher_http::pass::PassKeys;
@@ -78,7 +79,7 @@ impl BatchSender {
 
 impl Transport {
     fn recent_rejections(&self) -> MutexGuard<'_, HashMap<Arc<str>, Instant>> {
-        let mut rejected_at = self.rejected_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut rejected_at = self.rejected_at.lock();
         rejected_at.retain(|_, at| at.elapsed() < RETRY_BATCHES_AFTER);
         rejected_at
     }

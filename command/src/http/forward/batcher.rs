@@ -4,11 +4,12 @@ use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 use std::fmt;
 use std::hash::Hash;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use parking_lot::Mutex;
 
 /// The most items in a batch.
 pub(in crate::http) const MAX_BATCH: usize = 256;
@@ -40,7 +41,7 @@ impl<K: Clone + Eq + Hash + Send + 'static, T: Send + 'static> Batcher<K, T> {
     /// Sends `item` at once if its destination is idle or its batch is full, and otherwise within `linger`, which
     /// must be the same for all items of a destination.
     pub(super) fn push(self: &Arc<Self>, key: K, item: T, linger: Duration) {
-        match self.pending().entry(key) {
+        match self.pending.lock().entry(key) {
             Entry::Vacant(entry) => {
                 tokio::spawn(Arc::clone(self).drain(entry.key().clone(), linger));
                 entry.insert(vec![item]);
@@ -72,17 +73,13 @@ impl<K: Clone + Eq + Hash + Send + 'static, T: Send + 'static> Batcher<K, T> {
 
     /// Takes a destination's items. Without any, the destination becomes idle.
     fn take(&self, key: K) -> Option<Vec<T>> {
-        let mut pending = self.pending();
+        let mut pending = self.pending.lock();
         let Entry::Occupied(mut entry) = pending.entry(key) else { return None };
         if entry.get().is_empty() {
             entry.remove();
             return None;
         }
         Some(std::mem::take(entry.get_mut()))
-    }
-
-    fn pending(&self) -> MutexGuard<'_, HashMap<K, Vec<T>>> {
-        self.pending.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

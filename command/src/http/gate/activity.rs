@@ -5,10 +5,10 @@
 //! cookies are refused from then on.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures::{StreamExt, stream};
+use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use usher_events::ids::Ticket;
 use usher_events::time::Timestamp;
@@ -57,13 +57,9 @@ struct Shard {
     ended: HashMap<Ticket, Timestamp>,
 }
 
-fn lock(shard: &Mutex<Shard>) -> MutexGuard<'_, Shard> {
-    shard.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl Activity {
     fn shard(&self, ticket: &Ticket) -> MutexGuard<'_, Shard> {
-        lock(&self.0[usize::from(ticket.0[0]) % SHARDS])
+        self.0[usize::from(ticket.0[0]) % SHARDS].lock()
     }
 
     /// Queues a request for the next report. Returns false if its visit is known to have ended.
@@ -77,8 +73,8 @@ impl Activity {
 
     /// Takes what is to be reported, and forgets ended visits whose cookies have expired.
     fn take(&self, now: Timestamp) -> Vec<(Ticket, Active)> {
-        let take = |shard| {
-            let mut shard = lock(shard);
+        let take = |shard: &Mutex<Shard>| {
+            let mut shard = shard.lock();
             shard.ended.retain(|_, expires_at| now < *expires_at);
             std::mem::take(&mut shard.unreported)
         };

@@ -3,10 +3,9 @@
 //! Its keys are derived from the pass key ring, so every instance accepts it
 //! without further settings and without a public-key operation.
 
-use std::sync::{PoisonError, RwLock};
-
 use axum::http::{HeaderMap, header};
 use hmac::{Hmac, Mac};
+use parking_lot::RwLock;
 use sha2::Sha256;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_events::time::Timestamp;
@@ -37,13 +36,13 @@ impl SessionKeys {
     pub(super) fn follow(&self, ring: &KeyRing) {
         let derived = ring.derive(&self.purpose);
         let keys = derived.iter().filter_map(|key| Hmac::new_from_slice(key).ok()).collect();
-        *self.keys.write().unwrap_or_else(PoisonError::into_inner) = keys;
+        *self.keys.write() = keys;
     }
 
     /// The cookie's value; none if the ring is empty.
     pub(super) fn sign(&self, session: &Session) -> Option<String> {
         let text = format!("{}.{}.{}", session.opening, session.ticket, session.expires_at.0);
-        let key = self.keys.read().unwrap_or_else(PoisonError::into_inner).first()?.clone();
+        let key = self.keys.read().first()?.clone();
         let tag = const_hex::encode(key.chain_update(&text).finalize().into_bytes());
         Some(format!("{text}.{tag}"))
     }
@@ -52,7 +51,7 @@ impl SessionKeys {
     pub(super) fn verify(&self, cookie: &str, now: Timestamp) -> Option<Session> {
         let (text, tag) = cookie.rsplit_once('.')?;
         let tag: [u8; 32] = const_hex::decode_to_array(tag).ok()?;
-        let keys = self.keys.read().unwrap_or_else(PoisonError::into_inner);
+        let keys = self.keys.read();
         keys.iter().find(|&key| key.clone().chain_update(text).verify_slice(&tag).is_ok())?;
         let mut parts = text.split('.');
         let session = Session {

@@ -1,10 +1,10 @@
 //! One protected site: its settings, its sessions and the state of its room.
 
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use axum::Router;
 use axum::http::{HeaderMap, HeaderValue};
+use parking_lot::Mutex;
 use usher_events::ids::{Actor, CommandId, OpeningId};
 use usher_events::time::Timestamp;
 use usher_http::problem::Problem;
@@ -88,14 +88,14 @@ impl Site {
     /// The room's status without asking another instance. None means that the failure mode applies.
     pub(super) fn known_status(&self) -> Option<Status> {
         self.owned_room().map(|room| room.status()).or_else(|| {
-            let last = self.last_status.lock().unwrap_or_else(PoisonError::into_inner);
+            let last = self.last_status.lock();
             last.as_ref().map(|(status, _)| Status { has_space: false, ..status.clone() })
         })
     }
 
     /// Stores the outcome of an attempt to get the room's status.
     pub(super) fn remember(&self, status: Option<Status>) {
-        let mut last = self.last_status.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut last = self.last_status.lock();
         *last = match status {
             Some(status) => Some((status, Instant::now())),
             None => last.take().filter(|(_, at)| at.elapsed() < FAILS_AFTER),

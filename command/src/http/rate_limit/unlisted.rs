@@ -1,8 +1,8 @@
 //! A proxy that nobody told us of: all who come through it share one limit.
 
 use std::net::IpAddr;
-use std::sync::{Mutex, PoisonError};
 
+use parking_lot::Mutex;
 use tokio::sync::watch;
 use tracing::warn;
 
@@ -34,12 +34,12 @@ impl Unlisted {
 
     /// A join through this one was refused.
     pub(super) fn refused(&self, address: IpAddr) {
-        let mut refusals = self.refusals.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut refusals = self.refusals.lock();
         *refusals = Some((address, refusals.map_or(0, |(_, count)| count) + 1));
     }
 
     pub(super) fn refusals(&self) -> Option<(IpAddr, u64)> {
-        *self.refusals.lock().unwrap_or_else(PoisonError::into_inner)
+        *self.refusals.lock()
     }
 
     /// Waits for one.

@@ -1,9 +1,10 @@
 //! Whether answers are as the OpenAPI document says. For tests.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use jsonschema::{Draft, Keyword, ValidationError, Validator};
+use parking_lot::Mutex;
 use serde_json::Value;
 use usher_events::time::Timestamp;
 use utoipa::openapi::OpenApi;
@@ -95,7 +96,7 @@ impl ApiSpec {
     }
 
     fn validator(&self, schema: &Value) -> Result<Arc<Validator>, ValidationError<'static>> {
-        let mut validators = self.validators.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut validators = self.validators.lock();
         let key = schema.to_string();
         if let Some(validator) = validators.get(&key) {
             return Ok(Arc::clone(validator));

@@ -1,7 +1,9 @@
 //! Whether the interface takes requests.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
+
+use parking_lot::RwLock;
 
 use crate::problem::Problem;
 
@@ -32,7 +34,7 @@ impl Gate {
 
     /// Closes it: who comes is told a problem of this kind, at once.
     pub fn close(&self, kind: &'static str, detail: &'static str) {
-        *self.0.why.write().unwrap_or_else(PoisonError::into_inner) = (kind, detail);
+        *self.0.why.write() = (kind, detail);
         self.0.is_open.store(false, Ordering::Release);
     }
 
@@ -41,7 +43,7 @@ impl Gate {
         if self.0.is_open.load(Ordering::Acquire) || !path.starts_with("/v1/") {
             return None;
         }
-        let (kind, detail) = *self.0.why.read().unwrap_or_else(PoisonError::into_inner);
+        let (kind, detail) = *self.0.why.read();
         Some(Problem::unavailable(kind, detail))
     }
 }

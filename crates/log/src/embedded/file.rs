@@ -5,9 +5,10 @@
 
 use std::io;
 use std::path::Path;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
 use bytes::Bytes;
+use parking_lot::RwLock;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use usher_events::time::Timestamp;
@@ -48,18 +49,18 @@ struct Written {
 impl Written {
     /// All that an earlier start found.
     fn begin_with(&self, runs: Vec<Run>, end: Offset) {
-        *self.runs.write().unwrap_or_else(PoisonError::into_inner) = runs;
+        *self.runs.write() = runs;
         self.end.send_replace(end);
     }
 
     fn so_far(&self) -> (Vec<Run>, Offset) {
-        (self.runs.read().unwrap_or_else(PoisonError::into_inner).clone(), *self.end.borrow())
+        (self.runs.read().clone(), *self.end.borrow())
     }
 
     /// Tells readers of the durable frame at `begin`.
     fn add(&self, begin: u64, head: &Head) {
         let end = begin + head.frame_size() as u64;
-        let mut runs = self.runs.write().unwrap_or_else(PoisonError::into_inner);
+        let mut runs = self.runs.write();
         match runs.last_mut() {
             Some(run) if run.end == begin && run.end - run.begin < RUN => run.end = end,
             _ => runs.push(Run { first: head.first, begin, end }),
@@ -205,7 +206,7 @@ impl LogFile {
     /// where it begins.
     pub(super) fn begins_late(&self) -> Option<(Partition, Offset)> {
         let first = |written: &Written| {
-            let runs = written.runs.read().unwrap_or_else(PoisonError::into_inner);
+            let runs = written.runs.read();
             runs.first().map_or(0, |run| run.first)
         };
         (0..).zip(self.partitions.iter().map(first)).find(|(_, first)| *first > 0)
@@ -219,7 +220,6 @@ impl LogFile {
     /// The run that the record at `offset` stands in.
     pub(super) fn run_of(&self, partition: Partition, offset: Offset) -> Option<Run> {
         let runs = self.partitions.get(partition as usize)?.runs.read();
-        let runs = runs.unwrap_or_else(PoisonError::into_inner);
         let after = runs.partition_point(|run| run.first <= offset);
         runs.get(after.checked_sub(1)?).copied()
     }

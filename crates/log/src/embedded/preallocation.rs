@@ -4,10 +4,11 @@
 use std::fs::File;
 use std::io;
 use std::os::unix::fs::FileExt;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::{self, JoinHandle};
 
+use parking_lot::Mutex;
 use tracing::warn;
 
 use super::storage::{Aligned, BLOCK};
@@ -64,7 +65,7 @@ impl PreallocatedFile {
         let shared = &self.shared;
         let end = position + blocks.len() as u64;
         let grows = end > shared.end.load(Ordering::Acquire);
-        let moving = grows.then(|| shared.moving());
+        let moving = grows.then(|| shared.moving.lock());
         shared.file.write_all_at(blocks, position)?;
         let file_end = shared.end.fetch_max(end, Ordering::Release);
         drop(moving);
@@ -77,7 +78,7 @@ impl PreallocatedFile {
 
     /// Forgets everything from `size` on.
     pub(super) fn cut(&self, size: u64) -> io::Result<()> {
-        let _moving = self.shared.moving();
+        let _moving = self.shared.moving.lock();
         self.shared.written.store(0, Ordering::Release);
         self.shared.file.set_len(size)?;
         self.shared.file.sync_data()?;
@@ -105,10 +106,6 @@ impl Drop for PreallocatedFile {
 }
 
 impl Shared {
-    fn moving(&self) -> MutexGuard<'_, ()> {
-        self.moving.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Makes room until the file is closed.
     fn make(&self) {
         let mut zeros = Aligned::new(PIECE);
@@ -118,7 +115,7 @@ impl Shared {
                 thread::park();
                 continue;
             }
-            let _moving = self.moving();
+            let _moving = self.moving.lock();
             // The file was cut meanwhile.
             if self.written.load(Ordering::Acquire) == 0 {
                 continue;

@@ -3,8 +3,9 @@
 
 use std::collections::VecDeque;
 use std::mem::size_of;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use usher_events::event::Event;
 
 use crate::record::{Offset, StoredRecord};
@@ -25,7 +26,7 @@ struct Appends {
 impl Recent {
     /// Adds an append's records, which follow the last ones.
     pub(super) fn add(&self, records: Vec<StoredRecord>) {
-        let mut recent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut recent = self.0.lock();
         recent.bytes += size_of_all(&records);
         recent.appends.push_back(records.into());
         while recent.bytes > KEPT
@@ -38,7 +39,7 @@ impl Recent {
     /// All records from `next` on, if that one is still kept.
     pub(super) fn since(&self, next: Offset) -> Option<Vec<StoredRecord>> {
         let appends: Vec<_> = {
-            let recent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            let recent = self.0.lock();
             let first_of = |append: &Arc<[StoredRecord]>| append.first().map(|stored| stored.offset);
             let after = recent.appends.partition_point(|append| first_of(append) <= Some(next));
             recent.appends.range(after.checked_sub(1)?..).cloned().collect()

@@ -5,9 +5,9 @@ use std::fs::{File, OpenOptions};
 use std::io::{self, ErrorKind};
 use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
 
 use bytes::Bytes;
+use parking_lot::Mutex;
 use rustix::fs::OFlags;
 
 use super::preallocation::PreallocatedFile;
@@ -90,7 +90,7 @@ impl Storage for DirectFile {
     }
 
     fn write(&self, position: u64, blocks: &[u8]) -> io::Result<()> {
-        let mut written = self.written.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut written = self.written.lock();
         if written.bytes().len() < blocks.len() || written.bytes().len() > KEPT {
             *written = Aligned::new(blocks.len());
         }

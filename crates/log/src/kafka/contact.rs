@@ -3,10 +3,11 @@
 //! twenty clients.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use parking_lot::{Condvar, Mutex, MutexGuard};
 use rdkafka::ClientContext;
 use rdkafka::client::OAuthToken;
 use rdkafka::config::RDKafkaLogLevel;
@@ -67,7 +68,7 @@ impl Contact {
 
     /// Why brokers could not be reached a moment ago, where that has a name.
     fn why(&self) -> Option<String> {
-        let why = self.0.why.lock().unwrap_or_else(PoisonError::into_inner);
+        let why = self.0.why.lock();
         why.as_ref().filter(|(at, _)| at.elapsed() < EXPLAINS_FOR).map(|(_, why)| why.clone())
     }
 
@@ -76,7 +77,7 @@ impl Contact {
         if let Some(held_back) = self.may_say(&why) {
             warn!(held_back, "Kafka: {why}");
         }
-        *self.0.why.lock().unwrap_or_else(PoisonError::into_inner) = Some((Instant::now(), why));
+        *self.0.why.lock() = Some((Instant::now(), why));
     }
 
     /// Whether a broker said no a moment ago, or something like it.
@@ -104,7 +105,7 @@ impl Contact {
     }
 
     fn may_say_at(&self, kind: &str, now: Instant) -> Option<u64> {
-        let mut said = self.0.said.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut said = self.0.said.lock();
         if let Some(before) = said.get_mut(kind) {
             if now.duration_since(before.at) < QUIET {
                 before.held_back += 1;
@@ -165,7 +166,7 @@ impl ClientContext for Contact {
         if let Some(why) = reasons::plain(reason) {
             return self.refused(why);
         }
-        *self.0.why.lock().unwrap_or_else(PoisonError::into_inner) = None;
+        *self.0.why.lock() = None;
         match code {
             // Each is followed by "all brokers down" if it was the last one.
             Some(RDKafkaErrorCode::BrokerTransportFailure | RDKafkaErrorCode::Resolve) => {
@@ -195,7 +196,7 @@ pub(super) fn serve(client: &BaseConsumer<Contact>) {
 static ENDING: (Mutex<usize>, Condvar) = (Mutex::new(0), Condvar::new());
 
 fn ending() -> MutexGuard<'static, usize> {
-    ENDING.0.lock().unwrap_or_else(PoisonError::into_inner)
+    ENDING.0.lock()
 }
 
 /// Counts a client while it is being ended.
@@ -227,8 +228,9 @@ pub(super) fn drop_elsewhere<T: Send + 'static>(client: T) {
 /// For a process that exits: what librdkafka's threads still use is taken down then, and
 /// the process would crash.
 pub fn wait_for_ended(patience: Duration) -> bool {
-    let waited = ENDING.1.wait_timeout_while(ending(), patience, |count| *count > 0);
-    *waited.unwrap_or_else(PoisonError::into_inner).0 == 0
+    let mut count = ending();
+    ENDING.1.wait_while_for(&mut count, |count| *count > 0, patience);
+    *count == 0
 }
 
 #[cfg(test)]
@@ -270,6 +272,6 @@ mod tests {
         for i in 0..10 * KINDS {
             assert_eq!(contact.may_say_at(&i.to_string(), now), Some(0));
         }
-        assert!(contact.0.said.lock().unwrap().len() <= KINDS);
+        assert!(contact.0.said.lock().len() <= KINDS);
     }
 }

@@ -14,10 +14,11 @@ mod backlog;
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
+use std::sync::{Arc, OnceLock, Weak};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
+use parking_lot::Mutex;
 use rdkafka::ClientConfig;
 use rdkafka::ClientContext;
 use rdkafka::client::OAuthToken;
@@ -90,7 +91,7 @@ impl PartitionProducer {
     /// since it gave up the idempotent session; or there are other certificates,
     /// and no record is in flight that a newer one could overtake.
     pub(super) fn is_over(&self, certificates: u64) -> bool {
-        let idle = || self.shared.backlogs().values().all(|backlog| backlog.records() == 0);
+        let idle = || self.shared.backlogs.lock().values().all(|backlog| backlog.records() == 0);
         self.shared.failed.load(Ordering::Relaxed) || (self.certificates != certificates && idle())
     }
 
@@ -98,7 +99,7 @@ impl PartitionProducer {
     /// is refused ends the burst: nothing behind it is sent.
     pub(super) fn send(&self, partition: Partition, records: Vec<Record>, sink: &ReportSink) -> Reports {
         let mut messages: Vec<_> = records.into_iter().map(Message::new).collect();
-        let (mut backlogs, mut reports) = (self.shared.backlogs(), Reports::default());
+        let (mut backlogs, mut reports) = (self.shared.backlogs.lock(), Reports::default());
         let refused = messages.split_off(room_for(&messages, &backlogs));
         let backlog = backlogs.entry(partition).or_insert_with(|| Backlog::new(partition));
         backlog.push(messages, sink, Instant::now());
@@ -147,10 +148,6 @@ struct Shared {
 }
 
 impl Shared {
-    fn backlogs(&self) -> MutexGuard<'_, BTreeMap<Partition, Backlog>> {
-        self.backlogs.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Hands librdkafka the partition's next batch, if it has returned the last.
     fn dispatch(&self, partition: Partition, backlog: &mut Backlog, reports: &mut Reports) {
         let producer = self.producer.get().and_then(Weak::upgrade);
@@ -176,7 +173,7 @@ impl Shared {
 
     fn settle(&self, partition: Partition, index: usize, outcome: Result<Offset, AppendError>) {
         let mut reports = Reports::default();
-        if let Some(backlog) = self.backlogs().get_mut(&partition)
+        if let Some(backlog) = self.backlogs.lock().get_mut(&partition)
             && backlog.settle(index, outcome, &mut reports)
         {
             self.dispatch(partition, backlog, &mut reports);
@@ -186,7 +183,7 @@ impl Shared {
 
     fn expire(&self, timeout: Duration) {
         let mut reports = Reports::default();
-        for backlog in self.backlogs().values_mut() {
+        for backlog in self.backlogs.lock().values_mut() {
             backlog.expire(Instant::now(), timeout, &mut reports);
         }
         reports.deliver();

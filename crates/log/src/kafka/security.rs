@@ -4,10 +4,11 @@
 //! go on when a password, a token or a certificate is replaced.
 
 use std::fmt;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime};
 
+use parking_lot::{Mutex, MutexGuard};
 use rdkafka::admin::AdminClient;
 use rdkafka::client::{Client, OAuthToken};
 use rdkafka::config::FromClientConfigAndContext;
@@ -167,12 +168,12 @@ impl Security {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.state.lock()
     }
 
     /// Has all clients go on with what is there now.
     fn tell(&self) {
-        let mut followers = self.0.followers.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut followers = self.0.followers.lock();
         let state = self.state();
         followers.retain(|follower| follower(&state));
     }
@@ -186,7 +187,7 @@ impl Security {
             }
             None => false,
         });
-        let mut followers = self.0.followers.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut followers = self.0.followers.lock();
         // Something may have been replaced since the client was made.
         follower(&self.state());
         followers.push(follower);
@@ -355,7 +356,7 @@ impl<T: Send + Sync + 'static> CachedClient<T> {
         security: &Security,
         make: impl FnOnce() -> Result<Arc<T>, ConfigFault>,
     ) -> Result<Arc<T>, ConfigFault> {
-        let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut kept = self.0.lock();
         let certificates = security.certificates();
         if let Some((began_with, client)) = &*kept
             && *began_with == certificates
@@ -372,7 +373,7 @@ impl<T: Send + Sync + 'static> CachedClient<T> {
 
 impl<T: Send + Sync + 'static> Drop for CachedClient<T> {
     fn drop(&mut self) {
-        let kept = self.0.get_mut().unwrap_or_else(PoisonError::into_inner);
+        let kept = self.0.get_mut();
         if let Some(client) = kept.take() {
             contact::drop_elsewhere(client);
         }

@@ -5,9 +5,10 @@
 //! always fetched after its request.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use rdkafka::consumer::{BaseConsumer, Consumer};
 use rdkafka::topic_partition_list::{Offset as At, TopicPartitionList};
 use tokio::sync::oneshot;
@@ -36,10 +37,6 @@ pub(super) struct Watermarks {
     failing: Mutex<BTreeSet<Partition>>,
 }
 
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl Watermarks {
     pub(super) fn new(
         config: Arc<KafkaConfig>,
@@ -52,22 +49,22 @@ impl Watermarks {
 
     /// The marks of `partition`, or why the brokers do not give them now.
     pub(super) async fn of(self: &Arc<Self>, partition: Partition) -> Result<Marks, String> {
-        let is_failing = lock(&self.failing).contains(&partition);
+        let is_failing = self.failing.lock().contains(&partition);
         if !is_failing && let Ok(marks) = self.enqueue(partition).await {
             return Ok(marks);
         }
-        lock(&self.failing).insert(partition);
+        self.failing.lock().insert(partition);
         let this = Arc::clone(self);
         let fetched = tokio::task::spawn_blocking(move || this.fetch_one(partition)).await;
         let marks = fetched.map_err(|error| error.to_string())??;
-        lock(&self.failing).remove(&partition);
+        self.failing.lock().remove(&partition);
         Ok(marks)
     }
 
     /// Adds `partition` to the next batch. The sender is dropped if that fails.
     fn enqueue(self: &Arc<Self>, partition: Partition) -> oneshot::Receiver<Marks> {
         let (reply, response) = oneshot::channel();
-        let mut pending = lock(&self.pending);
+        let mut pending = self.pending.lock();
         pending.push((partition, reply));
         if pending.len() == 1 {
             let this = Arc::clone(self);
@@ -85,9 +82,9 @@ impl Watermarks {
     }
 
     fn fetch_batch(&self) {
-        let _in_flight = lock(&self.in_flight);
+        let _in_flight = self.in_flight.lock();
         let client = self.client();
-        let batch = std::mem::take(&mut *lock(&self.pending));
+        let batch = std::mem::take(&mut *self.pending.lock());
         let Ok(client) = client else { return };
         let partitions = batch.iter().map(|(partition, _)| signed(*partition)).collect();
         let Some(lows) = self.list_offsets(&client, &partitions, At::Beginning) else { return };

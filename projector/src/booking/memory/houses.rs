@@ -1,8 +1,9 @@
 //! Plans, each kept once: most openings have the halls that others have.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 
+use parking_lot::{Mutex, MutexGuard};
 use sha2::{Digest, Sha256};
 use usher_events::ids::Hash;
 use usher_events::plan::Plan;
@@ -44,7 +45,7 @@ struct Known {
 
 impl Houses {
     fn known(&self) -> MutexGuard<'_, HashMap<Hash, Known>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 
     /// The house of `plan`; the same for all plans that are equal.

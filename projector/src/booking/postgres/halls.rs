@@ -1,8 +1,9 @@
 //! The halls whose seats change, as the tables have them.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::{Mutex, MutexGuard};
 use sqlx::postgres::PgRow;
 use sqlx::{PgConnection, Row};
 use usher_events::ids::{OpeningId, PlanName, SeatId};
@@ -28,7 +29,7 @@ struct Cached {
 
 impl Halls {
     fn kept(&self) -> MutexGuard<'_, Cached> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 
     /// The hall of a plan that is in the tables.

@@ -4,8 +4,8 @@
 //! stay open: to a server that answers nothing any more, or that is a replica
 //! now and takes no writes. The address leads to its successor by then.
 
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use ::redis::aio::{ConnectionLike, ConnectionManager, ConnectionManagerConfig};
@@ -13,6 +13,7 @@ use ::redis::{
     Client, Cmd, ErrorKind, Pipeline, RedisError, RedisFuture, RedisResult, ServerErrorKind, Value,
 };
 use futures::FutureExt;
+use parking_lot::{Mutex, MutexGuard};
 use tracing::warn;
 use usher_reach::rotation::Rotating;
 
@@ -81,7 +82,7 @@ impl Connection {
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.state.lock()
     }
 
     /// The connection in use; a new one where the server is reached otherwise now.

@@ -3,11 +3,12 @@
 //! together, which costs a part of one call each.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use ::redis::{Value, from_redis_value};
 use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
+use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 use usher_events::event::TicketState;
 use usher_events::ids::{OpeningId, Ticket};
@@ -45,18 +46,14 @@ impl Default for Readings {
     }
 }
 
-fn locked<T>(of: &Mutex<T>) -> MutexGuard<'_, T> {
-    of.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl Readings {
     /// Nobody is added to what is read now.
     fn begin(&self, opening: &OpeningId, asked: &Asked) -> Vec<Ticket> {
-        let mut next = locked(&self.next);
+        let mut next = self.next.lock();
         if next.get(opening).is_some_and(|(next, _)| Arc::ptr_eq(next, asked)) {
             next.remove(opening);
         }
-        std::mem::take(&mut *locked(asked))
+        std::mem::take(&mut *asked.lock())
     }
 }
 
@@ -77,9 +74,9 @@ impl RedisQueues {
 
     /// The next reading of `opening`, and the ticket's place in it.
     fn ask_for(&self, opening: &OpeningId, partition: Partition, ticket: Ticket) -> (usize, Reading) {
-        let mut next = locked(&self.readings.next);
+        let mut next = self.readings.next.lock();
         if let Some((asked, reading)) = next.get(opening) {
-            let mut asked = locked(asked);
+            let mut asked = asked.lock();
             if asked.len() < TOGETHER {
                 asked.push(ticket);
                 return (asked.len() - 1, reading.clone());

@@ -2,9 +2,10 @@
 //! proof.
 
 use std::future::Future;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use usher_events::ids::{Hash, OpeningId, Ticket};
 use usher_http::problem::Problem;
 
@@ -161,7 +162,7 @@ impl Cohorts {
     }
 
     fn find(&self, opening: &OpeningId, roots: Roots) -> Option<Arc<Cohort>> {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut kept = self.kept.lock();
         let at = kept.iter().position(|entry| entry.opening == *opening && entry.roots == roots)?;
         let last = kept.len() - 1;
         kept[at..=last].rotate_left(1);
@@ -169,7 +170,7 @@ impl Cohorts {
     }
 
     fn keep(&self, entry: Entry) {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut kept = self.kept.lock();
         // A cohort that was drawn now takes the place of itself before.
         kept.retain(|other| other.opening != entry.opening);
         kept.push(entry);

@@ -2,10 +2,11 @@
 //! refuses one, and has those who use them go on with what is new.
 
 use std::fmt;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use figment::Figment;
+use parking_lot::Mutex;
 use tracing::{info, warn};
 use usher_reach::rotation::{Asking, RotationTrigger};
 
@@ -62,7 +63,7 @@ impl Rotation {
             Ok(new) => take(new),
             Err(error) => warn!(%error, "cannot use a new secret; keeping the previous one"),
         };
-        let mut followers = shared.followers.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut followers = shared.followers.lock();
         if let Some(newest) = &followers.newest {
             follower(newest);
         }
@@ -136,7 +137,7 @@ impl Keeper {
         match Config::filled(&self.layers, &self.contents) {
             Ok(config) => {
                 info!("rotated secrets");
-                let mut followers = shared.followers.lock().unwrap_or_else(PoisonError::into_inner);
+                let mut followers = shared.followers.lock();
                 followers.all.iter().for_each(|follower| follower(&config));
                 followers.newest = Some(config);
                 true
