@@ -15,6 +15,7 @@ use usher_command::quicknet;
 use usher_events::event::Beacon;
 use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
+use usher_reach::backoff::Backoff;
 use usher_reach::fetch::Fetcher;
 
 /// How often to look whether a draw waits for a round that is out.
@@ -24,7 +25,8 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(5);
 /// The longest answer of a relay, in bytes; a round has some 300.
 const LONGEST_ANSWER: usize = 16 * 1024;
 /// The least and the most time between two tries for one opening.
-const AGAIN_AFTER: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(60));
+const AGAIN_AFTER: Backoff =
+    Backoff::new(Duration::from_secs(1), Duration::from_secs(60)).with_jitter(0.75, 1.25);
 /// A round that is later than this does not seem to come at all.
 const OVERDUE_AFTER: Duration = Duration::from_secs(600);
 
@@ -137,13 +139,12 @@ impl Beacons {
         match brought {
             Ok(()) => info!(%opening, round = beacon.round, "submitted the beacon round from the relay"),
             Err(reason) => {
-                let (least, most) = AGAIN_AFTER;
-                let pause = least.saturating_mul(1 << waiting.tries.min(10)).min(most);
+                let pause = AGAIN_AFTER.jittered(waiting.tries, rand::random());
                 if waiting.tries == 0 {
                     warn!(%opening, round = beacon.round, reason, "cannot use the relay's beacon round; retrying");
                 }
                 waiting.tries += 1;
-                waiting.not_before = Timestamp::now() + pause.mul_f64(rand::random_range(0.75..1.25));
+                waiting.not_before = Timestamp::now() + pause;
             }
         }
     }

@@ -9,13 +9,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use rand::Rng;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::{AbortOnDropHandle, TaskTracker};
 use tracing::{debug, error, info, warn};
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, StoredRecord};
 use usher_log::{Log, Partition, ReadError};
+use usher_reach::backoff::Backoff;
 
 use crate::ahead::{Ahead, Step};
 use crate::dead_letter::{DeadLetter, DeadLetters};
@@ -28,7 +28,8 @@ pub use crate::admin::{Inspected, inspect, resume, skip};
 pub use crate::announcer::Announcer;
 
 /// How long to wait after something could not be reached: at first, at most.
-const BACK_OFF: (Duration, Duration) = (Duration::from_millis(100), Duration::from_secs(5));
+const BACK_OFF: Backoff =
+    Backoff::new(Duration::from_millis(100), Duration::from_secs(5)).with_jitter(0.5, 1.5);
 /// How often a stopped projection looks whether it may go on, and an idle one
 /// whether the store still is where it was.
 const LOOK_EVERY: Duration = Duration::from_secs(1);
@@ -185,20 +186,21 @@ impl From<ReadError> for Ended {
 struct Outage {
     told: bool,
     refused: bool,
-    wait: Duration,
+    failures: u32,
 }
 
 impl Outage {
     fn over(&mut self) -> bool {
-        self.wait = Duration::ZERO;
+        self.failures = 0;
         self.refused = false;
         std::mem::take(&mut self.told)
     }
 
     /// How long to wait before the next attempt.
     fn wait(&mut self) -> Duration {
-        self.wait = (self.wait * 2).clamp(BACK_OFF.0, BACK_OFF.1);
-        self.wait.mul_f64(rand::rng().random_range(0.5..1.5))
+        let wait = BACK_OFF.jittered(self.failures, rand::random());
+        self.failures = self.failures.saturating_add(1);
+        wait
     }
 }
 

@@ -10,6 +10,7 @@ use jsonwebtoken::{Algorithm, DecodingKey};
 use parking_lot::Mutex;
 use serde::Deserialize;
 use tracing::{info, warn};
+use usher_reach::backoff::Backoff;
 use usher_reach::fetch::Fetcher;
 
 use super::verify;
@@ -26,8 +27,7 @@ const URL_FRESH_FOR: Duration = Duration::from_secs(300);
 const KEPT_FOR: Duration = Duration::from_secs(24 * 3600);
 /// The least time between two readings, however many unknown keys are asked
 /// for; doubled with each failure, up to the longest.
-const BETWEEN: Duration = Duration::from_secs(5);
-const LONGEST_BETWEEN: Duration = Duration::from_secs(300);
+const BETWEEN: Backoff = Backoff::new(Duration::from_secs(5), Duration::from_secs(300)).with_jitter(0.8, 1.0);
 
 /// Why there are no keys to check with.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -259,9 +259,8 @@ impl KeySet {
         let mut state = self.state.lock();
         state.attempts += 1;
         state.failures = if read.is_ok() { 0 } else { state.failures.saturating_add(1) };
-        let pause = BETWEEN.saturating_mul(1 << state.failures.min(16)).min(LONGEST_BETWEEN);
         // So that many instances do not ask together.
-        let pause = pause.mul_f64(1.0 - 0.2 * rand::random::<f64>());
+        let pause = BETWEEN.jittered(state.failures, rand::random());
         state.not_before = Some(Instant::now() + pause);
         match read {
             Ok(keys) => {

@@ -4,6 +4,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 pub mod aws;
+pub mod backoff;
 #[cfg(feature = "servers")]
 pub mod database;
 mod deprecated;

@@ -11,11 +11,11 @@ use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
 use hyper_util::client::legacy::Client;
 use hyper_util::client::legacy::connect::HttpConnector;
 use hyper_util::rt::TokioExecutor;
-use rand::Rng;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 use tracing::{error, info, warn};
 use usher_events::time::Timestamp;
+use usher_reach::backoff::Backoff;
 use usher_reach::trust;
 
 use super::message::Message;
@@ -274,9 +274,8 @@ impl Dispatcher {
     /// When to send a message again that was sent in vain.
     fn again_in(&self, message: &Message, fault: &Fault) -> Duration {
         let (first, most) = self.policy.back_off;
-        let doubled = first.saturating_mul(1 << message.attempts.min(20));
-        let jittered = doubled.min(most).mul_f64(rand::rng().random_range(0.75..1.25));
-        jittered.max(fault.not_before)
+        let backoff = Backoff::new(first, most).with_jitter(0.75, 1.25);
+        backoff.jittered(message.attempts, rand::random()).max(fault.not_before)
     }
 
     fn count(&self, what: &'static str) {

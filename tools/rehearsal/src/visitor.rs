@@ -7,8 +7,11 @@ mod end;
 mod page;
 mod waiting;
 
+use std::time::Duration;
+
 pub(super) use end::End;
 use usher_events::event::TicketState;
+use usher_reach::backoff::Backoff;
 
 use self::page::Page;
 use super::ask::{Choice, Kind, Outcome, Said};
@@ -21,8 +24,8 @@ const NOT_THERE_YET_MS: u64 = 1_000;
 const SEAT_TRIES: u8 = 5;
 /// In how many showings somebody looks for seats.
 const SHOWING_TRIES: u8 = 3;
-/// The longest between two tries of the same.
-const SLOWEST_MS: u64 = 15_000;
+/// The delay before a request is retried.
+const BACKOFF: Backoff = Backoff::new(Duration::from_millis(500), Duration::from_secs(15));
 
 /// What a visitor does next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -215,7 +218,7 @@ impl Visitor {
 
     /// The same again, later: a command under its id until it is answered.
     fn put_off(&mut self, now: u64, kind: Kind, at_least_ms: u64) {
-        let backs_off = (500 << self.tries.min(5)).min(SLOWEST_MS);
+        let backs_off = BACKOFF.delay(self.tries).as_millis() as u64;
         self.tries = self.tries.saturating_add(1);
         let at = now + self.dice.about(at_least_ms.max(backs_off)).max(at_least_ms);
         match kind {

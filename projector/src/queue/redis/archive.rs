@@ -17,6 +17,7 @@ use usher_events::states::{ARCHIVED_AFTER_S, OpeningState};
 use usher_events::time::Timestamp;
 use usher_log::record::Offset;
 use usher_log::{Log, Partition, ReadError};
+use usher_reach::backoff::Backoff;
 use usher_reach::database::Database;
 
 pub(super) use self::tables::{Archive, List};
@@ -27,7 +28,7 @@ use crate::store::{Checkpoint, StoreError, ViewError};
 /// How often to look for openings to archive.
 const INTERVAL: Duration = Duration::from_secs(10);
 /// The same after repeated failures, each of which may have read much of the log.
-const MAX_INTERVAL: Duration = Duration::from_secs(80);
+const BACKOFF: Backoff = Backoff::new(INTERVAL, Duration::from_secs(80));
 
 #[derive(Debug, thiserror::Error)]
 enum ArchiveError {
@@ -68,18 +69,18 @@ impl RedisQueues {
     /// Archives the partition's openings as they become due, until dropped.
     pub(super) async fn keep_archiving(&self, log: &dyn Log, partition: Partition) {
         let Some(archive) = &self.archive else { return };
-        let (mut wait, mut log_end) = (INTERVAL, None);
+        let (mut failures, mut log_end) = (0_u32, None);
         loop {
-            wait = match self.archive_due(archive, log, partition, &mut log_end).await {
-                Ok(()) => INTERVAL,
+            failures = match self.archive_due(archive, log, partition, &mut log_end).await {
+                Ok(()) => 0,
                 Err(error) => {
-                    if wait == INTERVAL {
+                    if failures == 0 {
                         warn!(partition, %error, "cannot move archived openings out of Redis; retrying");
                     }
-                    MAX_INTERVAL.min(wait * 2)
+                    failures.saturating_add(1)
                 }
             };
-            tokio::time::sleep(wait).await;
+            tokio::time::sleep(BACKOFF.delay(failures)).await;
         }
     }
 

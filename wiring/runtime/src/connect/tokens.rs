@@ -8,13 +8,14 @@ use tokio::sync::Notify;
 use tracing::{info, warn};
 use usher_log::kafka::{Security, Token};
 use usher_reach::aws::Aws;
+use usher_reach::backoff::Backoff;
 use usher_reach::fetch::Fetcher;
 use usher_reach::rotation::Rotating;
 use usher_reach::token::{self, ClientCredentials};
 
 /// The least time between two tokens, and the most after a failure.
 const LEAST: Duration = Duration::from_secs(1);
-const MOST_AFTER_FAILURE: Duration = Duration::from_secs(30);
+const AFTER_FAILURE: Backoff = Backoff::new(LEAST, Duration::from_secs(30));
 /// A token is replaced after this part of its life. Clients ask for another
 /// after four fifths.
 const USED_FOR: f64 = 0.6;
@@ -65,7 +66,7 @@ pub(super) async fn keep(giver: Giver, security: Security, refused: Arc<Notify>)
                 }
                 failures += 1;
                 security.show(Err(why));
-                LEAST.saturating_mul(1 << failures.min(10)).min(MOST_AFTER_FAILURE)
+                AFTER_FAILURE.delay(failures)
             }
         };
         tokio::time::sleep(LEAST).await;

@@ -1,11 +1,15 @@
 //! Whether and when this instance tries to take the partition over.
 
+use std::time::Duration;
+
 use usher_events::time::Timestamp;
+use usher_reach::backoff::Backoff;
 
 use crate::writer::start;
 
 /// The shortest and longest backoff between two takeovers.
-const TAKEOVER_BACKOFF_MS: (i64, i64) = (50, 5_000);
+const TAKEOVER_BACKOFF: Backoff =
+    Backoff::new(Duration::from_millis(50), Duration::from_secs(5)).with_jitter(1.0, 1.5);
 /// An instance whose takeover is younger than this is assumed to be alive.
 const RECENT_TAKEOVER_MS: i64 = 5_000;
 /// How long such a takeover is left uncontested.
@@ -61,11 +65,8 @@ impl Candidacy {
 
     /// Delays the next attempt, in case this one fails.
     pub(super) fn back_off(&mut self, now: Timestamp, random: u64) {
-        let (least, most) = TAKEOVER_BACKOFF_MS;
-        let wait = (least << self.failures.min(10)).min(most);
+        self.not_before = now + TAKEOVER_BACKOFF.jittered(self.failures, (random % 1_000) as f64 / 1_000.0);
         self.failures += 1;
-        let jitter = i64::try_from(random % 1_000).unwrap_or(0) * wait / 2_000;
-        self.not_before = Timestamp(now.0 + wait + jitter);
     }
 
     /// Delays the next attempt if another instance's takeover is recent, so that the consumer group's assignment can
