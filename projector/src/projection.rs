@@ -180,6 +180,15 @@ impl From<ReadError> for Ended {
     }
 }
 
+/// Why a halt could not be recorded.
+#[derive(Debug, thiserror::Error)]
+enum HaltError {
+    #[error("{0}")]
+    DeadLetter(String),
+    #[error(transparent)]
+    Store(#[from] StoreError),
+}
+
 /// An outage is told once, at its start and at its end, however often it is
 /// tried in between.
 #[derive(Default)]
@@ -234,8 +243,8 @@ impl Projection {
                 // Where the store was emptied, no record fits until it is filled again.
                 Ended::Poison(record, _) if suspected.replace(record.offset) != Some(record.offset) => {}
                 Ended::Poison(record, reason) => {
-                    if let Err(reason) = self.halt(*record, reason, &outage).await {
-                        self.stand_still(&mut outage, &reason).await;
+                    if let Err(error) = self.halt(*record, reason, &outage).await {
+                        self.stand_still(&mut outage, &error.to_string()).await;
                     }
                 }
             }
@@ -428,7 +437,7 @@ impl Projection {
     }
 
     /// Stops loudly: copies the record to the dead letters, and keeps why.
-    async fn halt(&self, record: StoredRecord, reason: String, outage: &Outage) -> Result<(), String> {
+    async fn halt(&self, record: StoredRecord, reason: String, outage: &Outage) -> Result<(), HaltError> {
         let (projection, partition) = (self.store.projection(), self.partition);
         let stop = Stop { offset: record.offset, reason: reason.clone(), at: Timestamp::now() };
         if !outage.told {
@@ -438,8 +447,8 @@ impl Projection {
         self.gauge_stopped(1.0);
         self.note_stopped(&stop);
         let letter = DeadLetter { projection, partition, record, reason };
-        self.letters.put(&letter).await?;
-        self.store.stop(partition, &stop).await.map_err(|error| error.to_string())
+        self.letters.put(&letter).await.map_err(HaltError::DeadLetter)?;
+        Ok(self.store.stop(partition, &stop).await?)
     }
 
     fn announce(&self, batch: &Batch) {

@@ -12,3 +12,4 @@ mod tree;
 pub use checks::{Check, Published, all, kept};
 pub(crate) use log::{is_signed, opens, order_of, root_of};
 pub use published::{Draw, Proof};
+pub(crate) use quicknet::BeaconError;

@@ -248,7 +248,8 @@ impl Log for KafkaLog {
 
     async fn end(&self, partition: Partition) -> Result<Offset, ReadError> {
         self.config.has_partition(partition)?;
-        let (low, high) = self.watermarks.of(partition).await.map_err(ReadError::Retryable)?;
+        let (low, high) =
+            self.watermarks.of(partition).await.map_err(|error| ReadError::Retryable(error.to_string()))?;
         self.contact.reached();
         whole(partition, low)?;
         u64::try_from(high).map_err(|_| ReadError::Retryable("the end offset is unknown".to_owned()))

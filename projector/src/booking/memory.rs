@@ -76,7 +76,7 @@ impl PartitionState<Bookings> {
             let opening = self.part_or_new(&located.opening).ok_or(StoreError::Refused)?;
             opening
                 .check(&changes)
-                .map_err(|reason| StoreError::Poison { offset: located.offset, reason })?;
+                .map_err(|error| StoreError::Poison { offset: located.offset, reason: error.to_string() })?;
             let mut bumped = Vec::new();
             changes.into_iter().for_each(|change| opening.apply(change, houses, &mut bumped));
         }

@@ -16,6 +16,7 @@ use usher_log::{Log, Partition};
 use usher_shelf::{Fault, Shelf};
 
 use self::queue::{Prepared, Queue};
+use super::step::StepError;
 use super::{HallChanges, OpeningStatus, QueueReader, QueueStep, StatusPatch, TicketView};
 use crate::history::{OpeningFunnel, Stage, TOLD};
 use crate::memory_store::{MemoryStore, PartitionState, Snapshots, When};
@@ -78,14 +79,15 @@ impl MemoryQueues {
 
 impl PartitionState<Queue> {
     fn apply(&mut self, located: &Located, prepared: Prepared) -> Result<(), StoreError> {
-        let poison = |reason: String| StoreError::Poison { offset: located.offset, reason };
+        let poison =
+            |error: StepError| StoreError::Poison { offset: located.offset, reason: error.to_string() };
         let after = located.after();
         if let Some(step) = QueueStep::of(located) {
             match (self.part(&located.opening), step) {
                 (None, QueueStep::Small { status: Some(StatusPatch::Scheduled(status)), halls, .. }) => {
                     self.add(located.opening.clone(), Queue::new(*status, halls, after.position));
                 }
-                (None, _) => return Err(poison("the opening was never scheduled".to_owned())),
+                (None, _) => return Err(poison(StepError::NotScheduled)),
                 (Some(queue), step) => queue.apply(step, prepared, after.position).map_err(poison)?,
             }
         }

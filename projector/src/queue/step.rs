@@ -231,11 +231,28 @@ impl QueueStep {
     }
 }
 
+/// Why a step does not fit the view.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum StepError {
+    #[error("the opening was scheduled before")]
+    AlreadyScheduled,
+    #[error("the opening was never scheduled")]
+    NotScheduled,
+    #[error("no cohort")]
+    NoCohort,
+    #[error("a draw before the lobby closed")]
+    EarlyDraw,
+    #[error("there is no ticket {0}")]
+    UnknownTicket(Ticket),
+    #[error("the cohort has {found} tickets, not {expected}")]
+    CohortSize { found: usize, expected: u32 },
+}
+
 impl OpeningStatus {
     /// Applies a change, or says why it cannot be.
-    pub(super) fn patch(&mut self, patch: StatusPatch) -> Result<(), String> {
+    pub(super) fn patch(&mut self, patch: StatusPatch) -> Result<(), StepError> {
         match patch {
-            StatusPatch::Scheduled(_) => return Err("the opening was scheduled before".to_owned()),
+            StatusPatch::Scheduled(_) => return Err(StepError::AlreadyScheduled),
             StatusPatch::Rescheduled { title, titles, poster, opens_at, drains_at, closes_at } => {
                 (self.title, self.titles, self.poster) = (title, titles, poster);
                 (self.opens_at, self.drains_at, self.closes_at) = (opens_at, drains_at, closes_at);

@@ -143,13 +143,17 @@ impl Receiver {
     }
 
     /// The signatures of a message that is sent now, with each secret.
-    pub(crate) fn sign(&self, message: &Message, now: Timestamp) -> Result<String, String> {
+    pub(crate) fn sign(
+        &self,
+        message: &Message,
+        now: Timestamp,
+    ) -> Result<String, standardwebhooks::WebhookError> {
         let signers = self.signers.read();
         let signatures = signers
             .iter()
             .map(|signer| signer.sign(&message.id, now.0.div_euclid(1_000), message.body.as_bytes()));
         let signatures: Result<Vec<_>, _> = signatures.collect();
-        signatures.map(|all| all.join(" ")).map_err(|error| error.to_string())
+        signatures.map(|all| all.join(" "))
     }
 }
 

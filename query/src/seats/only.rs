@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use serde::Deserialize;
-use usher_events::ids::ShowingId;
+use usher_events::ids::{InvalidId, ShowingId};
 use usher_http::as_of::AsOf;
 
 const MAX_SHOWINGS: usize = 100;
@@ -23,14 +23,23 @@ impl Only {
     }
 }
 
-impl TryFrom<String> for Only {
-    type Error = String;
+/// Why `only` is invalid.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum OnlyError {
+    #[error("expected at most {MAX_SHOWINGS} showing ids; omit `only` to get all")]
+    TooMany,
+    #[error(transparent)]
+    Id(#[from] InvalidId),
+}
 
-    fn try_from(ids: String) -> Result<Self, String> {
+impl TryFrom<String> for Only {
+    type Error = OnlyError;
+
+    fn try_from(ids: String) -> Result<Self, OnlyError> {
         if ids.split(',').count() > MAX_SHOWINGS {
-            return Err(format!("expected at most {MAX_SHOWINGS} showing ids; omit `only` to get all"));
+            return Err(OnlyError::TooMany);
         }
-        let ids = ids.split(',').map(|id| ShowingId::new(id).map_err(|error| error.to_string()));
+        let ids = ids.split(',').map(ShowingId::new);
         Ok(Self(Some(ids.collect::<Result<_, _>>()?)))
     }
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use clap::Args;
 use serde::de::DeserializeOwned;
 use usher_audit::draw::{self, Check, Draw, Proof, Published};
-use usher_reach::fetch::Fetcher;
+use usher_reach::fetch::{FetchError, Fetcher};
 use usher_text::{terminal, text_file};
 
 /// The largest cohort that is read: four million tickets of 32 bytes.
@@ -48,7 +48,7 @@ impl VerifyDraw {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let read = match runtime {
             Ok(runtime) => runtime.block_on(self.read()),
-            Err(error) => Err(error.to_string()),
+            Err(error) => Err(InputError::Runtime(error)),
         };
         match read {
             Ok(Read { draw: published, cohort, proofs, saved }) => {
@@ -59,14 +59,14 @@ impl VerifyDraw {
                 report(&published, &checks)
             }
             Err(reason) => {
-                terminal::fail(&reason);
+                terminal::fail(&reason.to_string());
                 UNREADABLE.into()
             }
         }
     }
 
-    async fn read(&self) -> Result<Read, String> {
-        let fetcher = Fetcher::new().map_err(|error| error.to_string())?;
+    async fn read(&self) -> Result<Read, InputError> {
+        let fetcher = Fetcher::new().map_err(|error| InputError::Tls(error.into()))?;
         let draw = self.document(&fetcher, self.draw.as_deref(), "draw").await?;
         let cohort = self.document(&fetcher, self.cohort.as_deref(), "draw/cohort").await?;
         let mut proofs = Vec::new();
@@ -86,15 +86,37 @@ impl VerifyDraw {
     }
 
     /// A document from its file, or from the opening's address.
-    async fn document(&self, fetcher: &Fetcher, file: Option<&Path>, path: &str) -> Result<Vec<u8>, String> {
+    async fn document(
+        &self,
+        fetcher: &Fetcher,
+        file: Option<&Path>,
+        path: &str,
+    ) -> Result<Vec<u8>, InputError> {
         if let Some(file) = file {
-            return std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()));
+            return std::fs::read(file).map_err(|error| InputError::File(file.to_owned(), error));
         }
         let opening = self.opening.as_deref().unwrap_or_default().trim_end_matches('/');
         let url = format!("{opening}/{path}");
         let read = fetcher.get(&url, MOST_BYTES, WITHIN).await;
-        read.map(|bytes| bytes.to_vec()).map_err(|error| format!("{url}: {error}"))
+        read.map(|bytes| bytes.to_vec()).map_err(|error| InputError::Fetch(url, error))
     }
+}
+
+/// Why a document cannot be read.
+#[derive(Debug, thiserror::Error)]
+enum InputError {
+    #[error(transparent)]
+    Runtime(std::io::Error),
+    #[error(transparent)]
+    Tls(Box<dyn std::error::Error>),
+    #[error("{0}: {1}")]
+    File(PathBuf, std::io::Error),
+    #[error("{0}: {1}")]
+    Fetch(String, FetchError),
+    #[error("{0}: {1}")]
+    Encoding(String, &'static str),
+    #[error("{0} is unreadable: {1}")]
+    Json(String, serde_json::Error),
 }
 
 /// What was published, and what was kept of it earlier.
@@ -105,9 +127,9 @@ struct Read {
     saved: Vec<Draw>,
 }
 
-fn parsed<T: DeserializeOwned>(document: Vec<u8>, what: &str) -> Result<T, String> {
-    let text = text_file::decode(document).map_err(|error| format!("{what}: {error}"))?;
-    serde_json::from_str(&text).map_err(|error| format!("{what} is unreadable: {error}"))
+fn parsed<T: DeserializeOwned>(document: Vec<u8>, what: &str) -> Result<T, InputError> {
+    let text = text_file::decode(document).map_err(|error| InputError::Encoding(what.to_owned(), error))?;
+    serde_json::from_str(&text).map_err(|error| InputError::Json(what.to_owned(), error))
 }
 
 fn report(draw: &Draw, checks: &[Check]) -> ExitCode {

@@ -67,19 +67,32 @@ struct Pricing {
     json: Option<PathBuf>,
 }
 
+/// Why `usher plan check` fails.
+#[derive(Debug, thiserror::Error)]
+enum CheckError {
+    #[error("{0}: {1}")]
+    File(PathBuf, std::io::Error),
+    #[error("{0}: {fault}", fault = Fault::new(Cause::FileTooLarge, &[&MOST_FILE_MB]))]
+    TooLarge(PathBuf),
+    #[error("{0}")]
+    InvalidPlan(String),
+    #[error(transparent)]
+    Json(#[from] serde_json::Error),
+}
+
 impl PlanCommand {
     pub fn run(&self) -> ExitCode {
         let Act::Check { file, svg, pricing } = &self.act;
         match check(file, svg.as_deref(), pricing) {
             Ok(drawn) => say(&drawn),
-            Err(told) => fail(&told),
+            Err(told) => fail(&told.to_string()),
         }
     }
 }
 
-fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, String> {
+fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, CheckError> {
     let write = |file: &Path, text| {
-        std::fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))
+        std::fs::write(file, text).map_err(|error| CheckError::File(file.to_owned(), error))
     };
     let table = pricing.prices.as_deref();
     let mut mapping = pricing.mapping.clone();
@@ -103,13 +116,13 @@ fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, S
                 );
             }
         }
-        return Err(told);
+        return Err(CheckError::InvalidPlan(told));
     };
     if let Some(svg) = svg {
         write(svg, svg::draw(&plan))?;
     }
     if let Some(json) = &pricing.json {
-        write(json, serde_json::to_string(&plan).map_err(|error| error.to_string())?)?;
+        write(json, serde_json::to_string(&plan)?)?;
     }
     let mut told = text::draw(&plan);
     for line in ignored_in_hall.lines {
@@ -134,14 +147,14 @@ fn check(file: &Path, svg: Option<&Path>, pricing: &Pricing) -> Result<String, S
     Ok(told)
 }
 
-fn read(file: &Path) -> Result<Vec<u8>, String> {
+fn read(file: &Path) -> Result<Vec<u8>, CheckError> {
     let (most, mut bytes) = (MOST_FILE_MB * MB, Vec::new());
     let read =
         std::fs::File::open(file).and_then(|opened| opened.take(most as u64 + 1).read_to_end(&mut bytes));
     match read {
         Ok(size) if size <= most => Ok(bytes),
-        Ok(_) => Err(format!("{}: {}", file.display(), Fault::new(Cause::FileTooLarge, &[&MOST_FILE_MB]))),
-        Err(error) => Err(format!("{}: {error}", file.display())),
+        Ok(_) => Err(CheckError::TooLarge(file.to_owned())),
+        Err(error) => Err(CheckError::File(file.to_owned(), error)),
     }
 }
 
@@ -207,7 +220,7 @@ mod tests {
     #[test]
     fn a_broken_plan_is_told_with_all_its_faults() {
         let broken = r#"{"name": "x", "zones": [{"rows": [{"seats": [{"seat_guid": ""}, {}]}]}]}"#;
-        let told = check(written(broken).path(), None, &Pricing::default()).unwrap_err();
+        let told = check(written(broken).path(), None, &Pricing::default()).unwrap_err().to_string();
         assert!(told.contains("2 things are wrong"), "{told}");
         assert!(told.contains("\n  zones[0].rows[0].seats[0].seat_guid: "), "{told}");
         assert!(told.contains("\n  zones[0].rows[0].seats[1]: missing field `seat_guid`"), "{told}");
@@ -248,8 +261,8 @@ mod tests {
             let Act::Check { file, pricing, .. } = command.act;
             check(&file, None, &pricing)
         };
-        assert!(run("").unwrap_err().ends_with("--price-column 2"));
-        assert!(run("--price-column 3").unwrap_err().ends_with("--unit thousands"));
+        assert!(run("").unwrap_err().to_string().ends_with("--price-column 2"));
+        assert!(run("--price-column 3").unwrap_err().to_string().ends_with("--unit thousands"));
         let told = run("--price-column 3 --price-column 2 --unit thousands").unwrap();
         assert!(told.contains("`Prime`, 주말: 30500 KRW\n  category `Prime`, 평일: 27000 KRW"), "{told}");
         assert!(told.contains("line 3: ignored"), "{told}");
@@ -261,7 +274,7 @@ mod tests {
         {
             let table = written(table);
             let pricing = Pricing { prices: Some(table.path().to_owned()), ..Pricing::default() };
-            assert!(check(written("A1,A2").path(), None, &pricing).unwrap_err().ends_with(flag));
+            assert!(check(written("A1,A2").path(), None, &pricing).unwrap_err().to_string().ends_with(flag));
         }
     }
 
@@ -287,6 +300,7 @@ mod tests {
         assert!(
             check(Path::new("no-such-plan.json"), None, &Pricing::default())
                 .unwrap_err()
+                .to_string()
                 .starts_with("no-such-plan.json: ")
         );
     }

@@ -3,6 +3,8 @@
 use hyper::Uri;
 use hyper::header::HeaderValue;
 
+use super::error::RehearsalError;
+
 /// An address as given: `http://host:port`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Address {
@@ -12,8 +14,8 @@ pub(super) struct Address {
 }
 
 impl Address {
-    pub(super) fn parse(text: &str) -> Result<Self, String> {
-        let wrong = |why: &str| Err(format!("`{text}`: {why}"));
+    pub(super) fn parse(text: &str) -> Result<Self, RehearsalError> {
+        let wrong = |why| Err(RehearsalError::Address(text.to_owned(), why));
         let Ok(uri) = text.trim_end_matches('/').parse::<Uri>() else {
             return wrong("is not a URL like http://127.0.0.1:8080");
         };

@@ -10,6 +10,7 @@ use tokio::task::AbortHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::ask::{Outcome, Said};
+use super::error::RehearsalError;
 use super::ledger::Ledger;
 use super::lines::{Done, Job, Lines};
 use super::listen::{Heard, listen};
@@ -98,7 +99,7 @@ impl<'a> Crowd<'a> {
         visitors: Vec<Visitor>,
         lines: Lines,
         began: Instant,
-    ) -> Result<(Self, mpsc::Receiver<(u32, Heard)>), String> {
+    ) -> Result<(Self, mpsc::Receiver<(u32, Heard)>), RehearsalError> {
         let (tell, heard) = mpsc::channel(EVENTS);
         let crowd = Self {
             script,

@@ -12,6 +12,7 @@ use tokio::process::{Child, Command};
 use usher_http::auth;
 
 use super::address::Address;
+use super::error::RehearsalError;
 use super::identity::{ISSUER, Issuer};
 
 /// How long it may take to be ready.
@@ -31,7 +32,10 @@ pub(super) struct Host {
 impl Host {
     /// Starts it on a free port of 127.0.0.1, with keys of its own, and waits
     /// until it is ready. All else is as configured.
-    pub(super) async fn start(config: Option<&Path>, issuer: Option<&Issuer>) -> Result<Self, String> {
+    pub(super) async fn start(
+        config: Option<&Path>,
+        issuer: Option<&Issuer>,
+    ) -> Result<Self, RehearsalError> {
         let dir =
             tempfile::Builder::new().prefix("usher-rehearsal-").tempdir().map_err(failed("a directory"))?;
         let said = File::create(dir.path().join("serve.log")).map_err(failed("a log file"))?;
@@ -72,11 +76,11 @@ impl Host {
         Ok(host)
     }
 
-    async fn ready(&mut self) -> Result<(), String> {
+    async fn ready(&mut self) -> Result<(), RehearsalError> {
         let begun = Instant::now();
         loop {
             if let Ok(Some(status)) = self.child.try_wait() {
-                return Err(format!("usher serve ended ({status}): {}", self.said()));
+                return Err(RehearsalError::HostExited { status, output: self.said() });
             }
             let ask = super::script::plain(
                 super::ask::Kind::Status,
@@ -89,7 +93,7 @@ impl Host {
                 return Ok(());
             }
             if begun.elapsed() > READY_WITHIN {
-                return Err(format!("usher serve is not ready: {}", self.said()));
+                return Err(RehearsalError::HostNotReady { output: self.said() });
             }
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
@@ -114,22 +118,22 @@ impl Host {
 
     /// Asks it to stop, and waits until it has. What it answered is in its log
     /// either way.
-    pub(super) async fn stop(&mut self) -> Result<(), String> {
+    pub(super) async fn stop(&mut self) -> Result<(), RehearsalError> {
         let pid =
             self.child.id().and_then(|pid| i32::try_from(pid).ok()).and_then(rustix::process::Pid::from_raw);
-        let Some(pid) = pid else { return Err(format!("usher serve has ended: {}", self.said())) };
+        let Some(pid) = pid else { return Err(RehearsalError::HostGone { output: self.said() }) };
         rustix::process::kill_process(pid, rustix::process::Signal::TERM).map_err(failed("usher serve"))?;
         match tokio::time::timeout(STOPPED_WITHIN, self.child.wait()).await {
             Ok(Ok(status)) if status.success() => Ok(()),
-            Ok(Ok(status)) => Err(format!("usher serve ended ({status}): {}", self.said())),
-            Ok(Err(error)) => Err(format!("usher serve: {error}")),
-            Err(_) => Err("usher serve does not stop".to_owned()),
+            Ok(Ok(status)) => Err(RehearsalError::HostExited { status, output: self.said() }),
+            Ok(Err(error)) => Err(failed("usher serve")(error)),
+            Err(_) => Err(RehearsalError::HostDoesNotStop),
         }
     }
 }
 
-fn failed<E: std::fmt::Display>(what: &'static str) -> impl Fn(E) -> String {
-    move |error| format!("{what}: {error}")
+fn failed<E: std::error::Error + Send + Sync + 'static>(what: &'static str) -> impl Fn(E) -> RehearsalError {
+    move |error| RehearsalError::Host(what, Box::new(error))
 }
 
 /// A process's memory now and at its most, in MiB, where the system tells.

@@ -9,6 +9,7 @@ mod ask;
 mod crowd;
 pub mod demo;
 pub mod draft;
+mod error;
 mod host;
 mod identity;
 mod ledger;
@@ -35,6 +36,7 @@ use std::time::Instant;
 
 use address::Address;
 use crowd::{Crowd, Environment, Played};
+use error::{LogError, RehearsalError};
 use host::{Host, memory_mib, processor_s};
 use identity::{Groups, Issuer};
 use lines::Lines;
@@ -67,7 +69,8 @@ const LIMIT_LIFTED: &str = "`max_per_source` was turned off, because this deploy
 pub async fn run(config: Config, file: Option<&Path>, options: Options, stop: CancellationToken) -> ExitCode {
     let report = match rehearse(&config, file, &options, stop).await {
         Ok(report) => report,
-        Err(why) => {
+        Err(error) => {
+            let why = error.to_string();
             if options.json_lines {
                 progress::line("failed", &why);
             }
@@ -76,7 +79,7 @@ pub async fn run(config: Config, file: Option<&Path>, options: Options, stop: Ca
         }
     };
     if let Err(why) = publish(&report, &options) {
-        usher_text::terminal::fail(&why);
+        usher_text::terminal::fail(&why.to_string());
         return FAILED.into();
     }
     exit_code(&report.verdict).into()
@@ -90,16 +93,16 @@ fn exit_code(verdict: &Verdict) -> u8 {
     }
 }
 
-fn publish(report: &Report, options: &Options) -> Result<(), String> {
+fn publish(report: &Report, options: &Options) -> Result<(), RehearsalError> {
     if options.json_lines {
         progress::line("report", report);
         return Ok(());
     }
-    let json = || serde_json::to_string_pretty(report).map_err(|error| error.to_string());
+    let json = || serde_json::to_string_pretty(report);
     let write = |file: &Path, text: String| {
-        std::fs::write(file, text).map_err(|error| format!("{}: {error}", file.display()))
+        std::fs::write(file, text).map_err(|error| RehearsalError::File(file.to_owned(), error))
     };
-    let text = || report::text(report).map_err(|error| error.to_string());
+    let text = || report::text(report);
     let only_json = options.json.as_deref() == Some(Path::new("-"));
     usher_text::terminal::say(&if only_json { json()? + "\n" } else { text()? });
     if let Some(file) = options.json.as_deref().filter(|_| !only_json) {
@@ -126,7 +129,7 @@ impl House {
         file: Option<&Path>,
         options: &Options,
         issuer: Option<&Issuer>,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, RehearsalError> {
         let parse =
             |all: &[String]| all.iter().map(|text| Address::parse(text)).collect::<Result<Vec<_>, _>>();
         let (commands, queries) = match &options.url {
@@ -141,8 +144,7 @@ impl House {
         }
         let set = |key: &SecretString| Some(key.clone()).filter(|key| !key.expose_secret().is_empty());
         let Some(operator) = set(&config.auth.operator_key) else {
-            return Err("an operator key is required to schedule the opening: set USHER_AUTH__OPERATOR_KEY"
-                .to_owned());
+            return Err(RehearsalError::NoOperatorKey);
         };
         Ok(Self { host: None, commands, queries, operator, merchant: set(&config.auth.merchant_key) })
     }
@@ -153,12 +155,12 @@ async fn rehearse(
     file: Option<&Path>,
     options: &Options,
     stop: CancellationToken,
-) -> Result<Report, String> {
+) -> Result<Report, RehearsalError> {
     let name = match &options.opening {
         Some(name) => name.clone(),
         None => format!("rehearsal-{}", Timestamp::now().0 / 1_000),
     };
-    let opening = OpeningId::new(&name).map_err(|error| format!("--opening: {error}"))?;
+    let opening = OpeningId::new(&name)?;
     let mut progress = Progress::new(options.tickets() as usize, options.json_lines);
     let issuer = (options.signed_in > 0).then(Issuer::new);
     let mut house = House::open(config, file, options, issuer.as_ref()).await?;
@@ -213,7 +215,7 @@ async fn rehearse(
             let findings = judge.findings(&script, &played.ledger);
             Verdict::given(source.clone(), &judge, findings, &played.ledger)
         }
-        Err(why) => Verdict::not_given(why.clone(), &played.ledger),
+        Err(why) => Verdict::not_given(why.to_string(), &played.ledger),
     };
     let turns = read.is_ok().then(|| report::turns(&judge, &played.ledger, began_ms)).transpose()?;
     Ok(Report {
@@ -247,24 +249,23 @@ fn load_of(played: &Played, usher: Option<u32>) -> Load {
 /// Reads the opening's log into `judge`: the file of the usher that was
 /// started, or the topic of the one that was there. Where it was read, or why
 /// it was not.
-async fn read_log(config: &Config, house: &mut House, judge: &mut Judge) -> Result<String, String> {
+async fn read_log(config: &Config, house: &mut House, judge: &mut Judge) -> Result<String, LogError> {
     let partitions = config.log.partitions;
     let partition = partition_of(judge.opening(), partitions);
     if let Some(host) = &mut house.host {
         host.stop().await?;
-        let log = EmbeddedLog::open(&host.log(), partitions).map_err(|error| error.to_string())?;
+        let log = EmbeddedLog::open(&host.log(), partitions)?;
         judge.read(&log, partition).await?;
         return Ok("the log in its file".to_owned());
     }
     if config.kafka.brokers.is_empty() {
-        return Err("as the log cannot be reached: set USHER_KAFKA__BROKERS, or rehearse without an address"
-            .to_owned());
+        return Err(LogError::NoBrokers);
     }
-    let log = usher_runtime::connect::kafka_log(config).map_err(|error| error.to_string())?;
+    let log = usher_runtime::connect::kafka_log(config)?;
     let topic = &config.kafka.topic;
-    judge.read(&*log, partition).await.map_err(|error| format!("as the log could not be read: {error}"))?;
+    judge.read(&*log, partition).await.map_err(|error| LogError::Topic(Box::new(error)))?;
     if judge.totals().joined == 0 {
-        return Err(format!("as the topic `{topic}` has nothing of this opening: is it the right one?"));
+        return Err(LogError::WrongTopic(topic.clone()));
     }
     Ok(format!("the topic `{topic}`"))
 }

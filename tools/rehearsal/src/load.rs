@@ -10,6 +10,7 @@ use uuid::Uuid;
 use crate::address::Address;
 pub use crate::ask::Kind;
 use crate::crowd::{Crowd, Environment};
+use crate::error::RehearsalError;
 use crate::ledger::{Acknowledged, Ledger};
 use crate::lines::Lines;
 use crate::plan::{Dice, Plan};
@@ -60,6 +61,10 @@ pub struct Observed {
 impl Load {
     /// Sends the load. Fails if a URL is invalid.
     pub async fn run(&self) -> Result<Observed, String> {
+        self.play().await.map_err(|error| error.to_string())
+    }
+
+    async fn play(&self) -> Result<Observed, RehearsalError> {
         let commands = self.commands.iter().map(|url| Address::parse(url)).collect::<Result<Vec<_>, _>>()?;
         let connections = self.connections * (commands.len() + 1);
         let (lines, responses) = Lines::open(&commands, &[Address::parse(&self.query)?], connections);
@@ -106,7 +111,7 @@ impl Observed {
     /// Fails if an acknowledged command is missing from the log, or if a rule was broken.
     pub async fn verify(&self, log: &dyn Log, partition: Partition) -> Result<u64, String> {
         let mut judge = Judge::new(self.opening.clone(), &self.script, self.visitors);
-        judge.read(log, partition).await?;
+        judge.read(log, partition).await.map_err(|error| error.to_string())?;
         let findings = judge.findings(&self.script, &self.ledger);
         match findings.into_iter().find(|(_, finding)| finding.broken > 0) {
             Some((rule, finding)) => {

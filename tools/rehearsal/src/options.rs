@@ -118,10 +118,14 @@ pub struct Mix {
     pub cut: f64,
 }
 
-fn percent(text: &str) -> Result<f64, String> {
+#[derive(Debug, thiserror::Error)]
+#[error("expected a percentage from 0 to 100")]
+struct PercentError;
+
+fn percent(text: &str) -> Result<f64, PercentError> {
     match text.parse::<f64>() {
         Ok(percent) if (0.0..=100.0).contains(&percent) => Ok(percent),
-        _ => Err("expected a percentage from 0 to 100".to_owned()),
+        _ => Err(PercentError),
     }
 }
 

@@ -16,6 +16,7 @@ use usher_audit::referee::Totals;
 use super::ask::Kind;
 use super::crowd::Played;
 use super::draft::Draft;
+use super::error::RehearsalError;
 use super::ledger::{Estimate, Ledger};
 use super::options::{Mix, Options};
 use super::tally::{Quantiles, Second, Times};
@@ -272,7 +273,11 @@ impl Rehearsed {
 
 /// From admission to knowing of it, and to entering, by the log's times.
 /// `began` is the rehearsal's beginning, as the log counts.
-pub(super) fn turns(judge: &Judge, ledger: &Ledger, began_ms: i64) -> Result<(Quantiles, Quantiles), String> {
+pub(super) fn turns(
+    judge: &Judge,
+    ledger: &Ledger,
+    began_ms: i64,
+) -> Result<(Quantiles, Quantiles), RehearsalError> {
     let (mut known, mut entered) = (Times::new(3)?, Times::new(3)?);
     let took = |ms: i64| std::time::Duration::from_millis(u64::try_from(ms).unwrap_or(0));
     for (visitor, at) in &ledger.turns {

@@ -12,6 +12,7 @@ use uuid::Uuid;
 
 use super::address::Address;
 use super::ask::{Ask, Kind, Lost, Outcome, Said};
+use super::error::RehearsalError;
 use super::identity::address;
 use super::lines::once;
 use super::options::{HALL, Options};
@@ -122,7 +123,7 @@ impl Stage {
     }
 
     /// Schedules the opening, and waits until the queries have it.
-    pub(super) async fn schedule(&self, options: &Options, merchant: bool) -> Result<(), String> {
+    pub(super) async fn schedule(&self, options: &Options, merchant: bool) -> Result<(), RehearsalError> {
         let body = body(options, merchant);
         let said = self.command(&self.commands, || self.ask(Method::PUT, "", &body)).await?;
         let after = said.as_of.unwrap_or_default();
@@ -132,7 +133,7 @@ impl Stage {
     }
 
     /// Whether usher takes the addresses that joins name. Two tickets join from different ones, and leave again.
-    pub(super) async fn tells_addresses_apart(&self, script: &Script) -> Result<bool, String> {
+    pub(super) async fn tells_addresses_apart(&self, script: &Script) -> Result<bool, RehearsalError> {
         let mut leaves = Vec::new();
         for probe in 0..2 {
             let (join, leave) = script.probe(probe, address(u32::MAX - probe));
@@ -143,14 +144,14 @@ impl Stage {
         }
         let report = self.command(&self.commands, || self.ask(Method::POST, "/source-reports", &json!({})));
         let report: Value = serde_json::from_slice(&report.await?.body.unwrap_or_default())
-            .map_err(|error| format!("the source report cannot be read: {error}"))?;
+            .map_err(RehearsalError::SourceReport)?;
         for leave in leaves {
             self.command(&self.commands, || leave.clone()).await?;
         }
         Ok(report["sources"].as_array().is_some_and(|sources| sources.len() > 1))
     }
 
-    pub(super) async fn lift_source_limit(&self) -> Result<(), String> {
+    pub(super) async fn lift_source_limit(&self) -> Result<(), RehearsalError> {
         let (id, patch) =
             (Some(Uuid::new_v4()), json!({"max_per_source": null, "max_per_source_after_draw": null}));
         let ask = || Ask { idempotency_key: id, ..self.ask(Method::PATCH, "/policy", &patch) };
@@ -158,25 +159,25 @@ impl Stage {
     }
 
     /// Closes the opening: nobody else shall stumble into it.
-    pub(super) async fn close(&self) -> Result<(), String> {
+    pub(super) async fn close(&self) -> Result<(), RehearsalError> {
         let id = Some(Uuid::new_v4());
         let ask = || Ask { idempotency_key: id, ..self.ask(Method::POST, "/close", &json!({})) };
         self.command(&self.commands, ask).await.map(drop)
     }
 
     /// A request that must succeed.
-    async fn command(&self, among: &[Address], ask: impl Fn() -> Ask) -> Result<Said, String> {
+    async fn command(&self, among: &[Address], ask: impl Fn() -> Ask) -> Result<Said, RehearsalError> {
         match self.answer(among, ask).await? {
             (200..=299, said) => Ok(said),
             (status, said) => {
                 let body = said.body.as_deref().map(String::from_utf8_lossy).unwrap_or_default();
-                Err(format!("an operator request failed with {status}: {body}"))
+                Err(RehearsalError::RequestFailed { status, body: body.into_owned() })
             }
         }
     }
 
     /// Asks until the answer is definite; the ids make that harmless.
-    async fn answer(&self, among: &[Address], ask: impl Fn() -> Ask) -> Result<(u16, Said), String> {
+    async fn answer(&self, among: &[Address], ask: impl Fn() -> Ask) -> Result<(u16, Said), RehearsalError> {
         let begun = tokio::time::Instant::now();
         for address in among.iter().cycle() {
             let failed = match once(address, ask()).await {
@@ -185,10 +186,10 @@ impl Stage {
                 Ok(Outcome::Lost(lost)) | Err(lost) => Lost::name(lost).to_owned(),
             };
             if begun.elapsed() > PATIENCE {
-                return Err(format!("an operator request has an unknown outcome: {failed}"));
+                return Err(RehearsalError::UnknownOutcome(failed));
             }
             tokio::time::sleep(Duration::from_millis(200)).await;
         }
-        Err("there is no address".to_owned())
+        Err(RehearsalError::NoAddress)
     }
 }

@@ -7,6 +7,7 @@ use hdrhistogram::Histogram;
 use serde::{Deserialize, Serialize};
 
 use super::ask::{Kind, Outcome};
+use super::error::RehearsalError;
 use super::lines::Done;
 
 /// The longest that is told apart, in microseconds: beyond any timeout.
@@ -20,8 +21,8 @@ pub(super) struct Times(Histogram<u64>);
 
 impl Times {
     /// None yet, to be told apart by so many digits.
-    pub(super) fn new(digits: u8) -> Result<Self, String> {
-        Histogram::new_with_bounds(1, LONGEST_US, digits).map(Self).map_err(|error| error.to_string())
+    pub(super) fn new(digits: u8) -> Result<Self, RehearsalError> {
+        Ok(Self(Histogram::new_with_bounds(1, LONGEST_US, digits)?))
     }
 
     pub(super) fn note(&mut self, took: Duration) {
@@ -129,10 +130,10 @@ pub(super) struct Tally {
 }
 
 impl Tally {
-    pub(super) fn new() -> Result<Self, String> {
+    pub(super) fn new() -> Result<Self, RehearsalError> {
         let by_kind = Kind::ALL.into_iter().map(|kind| Ok((kind, Times::new(3)?)));
         Ok(Self {
-            by_kind: by_kind.collect::<Result<_, String>>()?,
+            by_kind: by_kind.collect::<Result<_, RehearsalError>>()?,
             queued: Times::new(3)?,
             late: Times::new(3)?,
             refusals: BTreeMap::new(),

@@ -15,6 +15,7 @@ use usher_events::{sale_events, setup_events, writer_events};
 use usher_log::record::StoredRecord;
 use usher_log::{Log, Partition};
 
+use super::error::LogError;
 use super::ledger::{Acknowledged, Ledger, Promise};
 use super::script::Script;
 use super::seats::Seats;
@@ -140,15 +141,15 @@ impl Judge {
     }
 
     /// Reads the whole partition, as it is now.
-    pub(super) async fn read(&mut self, log: &dyn Log, partition: Partition) -> Result<(), String> {
+    pub(super) async fn read(&mut self, log: &dyn Log, partition: Partition) -> Result<(), LogError> {
         // Kafka leaves some out; what is missing else is found by the chain.
         self.judge.has_gaps = true;
-        let end = log.end(partition).await.map_err(|error| error.to_string())?;
+        let end = log.end(partition).await?;
         let (mut reader, mut at) = (log.read(partition, 0), 0);
         while at < end {
             let next = tokio::time::timeout(READ_WITHIN, reader.next()).await;
-            let next = next.map_err(|_| "the log gives no more records".to_owned())?;
-            for stored in next.map_err(|error| error.to_string())? {
+            let next = next.map_err(|_| LogError::Stalled)?;
+            for stored in next? {
                 at = stored.offset + 1;
                 self.see(partition, &stored)?;
             }
@@ -157,8 +158,8 @@ impl Judge {
     }
 
     /// Takes note of the partition's next record.
-    pub(super) fn see(&mut self, partition: Partition, stored: &StoredRecord) -> Result<(), String> {
-        let seen = self.judge.see(partition, stored).map_err(|fault| fault.to_string())?;
+    pub(super) fn see(&mut self, partition: Partition, stored: &StoredRecord) -> Result<(), LogError> {
+        let seen = self.judge.see(partition, stored)?;
         if let Found::Counted(counted) = seen {
             self.seats.see(&counted.event, counted.event.at());
             self.look_up(&counted.event);

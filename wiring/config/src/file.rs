@@ -6,6 +6,8 @@ use figment::providers::{Format, Toml};
 use figment::value::{Dict, Map};
 use figment::{Metadata, Profile, Provider};
 
+use crate::ConfigError;
+
 /// Its text, and its name for what is said of faults.
 pub(super) struct Saved {
     path: PathBuf,
@@ -13,8 +15,11 @@ pub(super) struct Saved {
 }
 
 impl Saved {
-    pub(super) fn read(path: &Path) -> Result<Self, String> {
-        Ok(Self { path: path.to_owned(), text: usher_text::text_file::read(path)? })
+    pub(super) fn read(path: &Path) -> Result<Self, ConfigError> {
+        Ok(Self {
+            path: path.to_owned(),
+            text: usher_text::text_file::read(path).map_err(ConfigError::File)?,
+        })
     }
 }
 

@@ -318,7 +318,7 @@ fn defaults() -> Value {
 fn layers(file: Option<&Path>) -> Result<Figment, ConfigError> {
     let defaults = Figment::from(Toml::string(DEFAULTS));
     let Some(file) = file else { return Ok(defaults) };
-    Ok(defaults.merge(file::Saved::read(file).map_err(ConfigError::File)?))
+    Ok(defaults.merge(file::Saved::read(file)?))
 }
 
 impl Config {

@@ -29,7 +29,7 @@ pub struct Pages {
     #[garde(custom(picture))]
     pub logo: String,
     /// The folder of the npm package `qr`.
-    #[garde(custom(|folder: &str, (): &()| scripts_in(folder).map(drop).map_err(garde::Error::new)))]
+    #[garde(custom(|folder: &str, (): &()| scripts_in(folder).map(drop).map_err(|error| garde::Error::new(error.to_string()))))]
     pub qr_reader: String,
     /// Not a setting: derived from `gate.sites`.
     #[garde(skip)]
@@ -48,11 +48,15 @@ const PICTURES: [(&str, &str); 5] = [
 /// Everybody loads it, so it is small.
 const MAX_PICTURE_BYTES: usize = 200 * 1024;
 
+#[derive(Debug, thiserror::Error)]
+#[error("expected the folder of the npm package `qr`; {0}: {1}")]
+struct QrScriptError(String, std::io::Error);
+
 /// The scripts of the reader of QR codes in a folder, by their names; none without a folder.
-fn scripts_in(folder: &str) -> Result<Vec<(&'static str, String)>, String> {
+fn scripts_in(folder: &str) -> Result<Vec<(&'static str, String)>, QrScriptError> {
     let read = |name| match std::fs::read_to_string(format!("{folder}/{name}")) {
         Ok(text) => Ok((name, text)),
-        Err(error) => Err(format!("expected the folder of the npm package `qr`; {folder}/{name}: {error}")),
+        Err(error) => Err(QrScriptError(format!("{folder}/{name}"), error)),
     };
     ["decode.js", "index.js"].into_iter().filter(|_| !folder.is_empty()).map(read).collect()
 }

@@ -52,7 +52,7 @@ pub(super) struct Lane {
 
 /// Why a forwarded request got no response.
 #[derive(Debug, thiserror::Error)]
-enum ExchangeError {
+pub(in crate::http) enum ExchangeError {
     #[error("{0}")]
     NotSent(String),
     #[error("{0}")]
@@ -119,12 +119,11 @@ impl Forwarder {
         address: &str,
         path: &'static str,
         body: Bytes,
-    ) -> Result<Bytes, String> {
+    ) -> Result<Bytes, PostError> {
         let response =
-            exchange(&self.shared_client, address, post_json(path, body), MAX_RESPONSE_BYTES).await;
-        let response = response.map_err(|error| error.to_string())?;
+            exchange(&self.shared_client, address, post_json(path, body), MAX_RESPONSE_BYTES).await?;
         if response.status() != StatusCode::OK {
-            return Err(format!("responded with {}", response.status()));
+            return Err(PostError::Status(response.status()));
         }
         Ok(response.into_body())
     }
@@ -140,6 +139,21 @@ impl Forwarder {
         let held_back = held_back.swap(0, Ordering::Relaxed);
         warn!(address, fault, held_back, "{message}");
     }
+}
+
+/// Why a request to another instance has no usable response.
+#[derive(Debug, thiserror::Error)]
+pub(in crate::http) enum PostError {
+    #[error(transparent)]
+    Exchange(#[from] ExchangeError),
+    #[error("responded with {0}")]
+    Status(StatusCode),
+    #[error("the request timed out")]
+    TimedOut,
+    #[error(transparent)]
+    Json(#[from] serde_json::Error),
+    #[error("the response does not match the forwarded heartbeats")]
+    Mismatch,
 }
 
 pub(super) fn post_json(path: &'static str, body: Bytes) -> Request<Bytes> {

@@ -29,6 +29,7 @@ use usher_http::problem::{Problem, TYPE_PREFIX};
 pub(super) use batch::{VisitorCommand, routes};
 pub(super) use batcher::MAX_BATCH;
 pub use client::Forwarder;
+pub(super) use client::PostError;
 pub(super) use relay::Relay;
 
 use super::{CommandState, problems};

@@ -10,8 +10,8 @@ use usher_events::ids::OpeningId;
 use usher_http::auth;
 use usher_http::problem::Problem;
 
-use super::Forwarder;
 use super::batcher::Batcher;
+use super::{Forwarder, PostError};
 use crate::http::heartbeats::{Heard, HeardTogether, Heartbeat, Heartbeats};
 use crate::http::problems;
 
@@ -70,7 +70,7 @@ async fn send(forwarder: Forwarder, address: Arc<str>, batch: Vec<Pending>) {
                 drop(reply.send(heard));
             }
         }
-        Err(fault) => forwarder.warn(&address, &fault, "failed to forward heartbeats"),
+        Err(fault) => forwarder.warn(&address, &fault.to_string(), "failed to forward heartbeats"),
     }
 }
 
@@ -78,15 +78,15 @@ async fn exchange(
     forwarder: &Forwarder,
     address: &str,
     heartbeats: Heartbeats,
-) -> Result<Vec<Heard>, String> {
-    let body = serde_json::to_vec(&heartbeats).map_err(|fault| fault.to_string())?;
+) -> Result<Vec<Heard>, PostError> {
+    let body = serde_json::to_vec(&heartbeats)?;
     let posted = forwarder.post(address, "/v1/heartbeats", Bytes::from(body));
     let answered = tokio::time::timeout(TIMEOUT, posted).await;
-    let body = answered.map_err(|_| "the request timed out".to_owned())??;
-    let told: HeardTogether = serde_json::from_slice(&body).map_err(|fault| fault.to_string())?;
+    let body = answered.map_err(|_| PostError::TimedOut)??;
+    let told: HeardTogether = serde_json::from_slice(&body)?;
     if told.answers.len() == heartbeats.heartbeats.len() {
         Ok(told.answers)
     } else {
-        Err("the response does not match the forwarded heartbeats".to_owned())
+        Err(PostError::Mismatch)
     }
 }

@@ -17,6 +17,7 @@ use usher_http::problem::Problem;
 use super::room::Status;
 use super::session::Session;
 use super::site::Site;
+use crate::http::forward::PostError;
 use crate::http::problems;
 use crate::writer::Owner;
 
@@ -117,9 +118,10 @@ async fn send(site: &Site, batch: Vec<(Ticket, Active)>) -> Option<Status> {
         (Owner::Other(address), Some(forwarder)) => {
             let posted = forwarder.post(&address, PATH, serde_json::to_vec(&report).ok()?.into());
             let body = tokio::time::timeout(ANSWER_WITHIN, posted).await;
-            let body = body.unwrap_or_else(|_| Err("the request timed out".to_owned()));
-            let body =
-                body.inspect_err(|fault| forwarder.warn(&address, fault, "failed to report gate activity"));
+            let body = body.unwrap_or(Err(PostError::TimedOut));
+            let body = body.inspect_err(|fault| {
+                forwarder.warn(&address, &fault.to_string(), "failed to report gate activity")
+            });
             serde_json::from_slice(&body.ok()?).ok()?
         }
         _ => hear(site, &report).ok()?,

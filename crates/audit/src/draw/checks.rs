@@ -1,7 +1,7 @@
 //! The checks themselves: pure, over what was published.
 
 use super::published::{Bytes32, Draw, Inclusion, Proof};
-use super::quicknet;
+use super::quicknet::{self, BeaconError};
 use super::tree::{root, root_of_path, sha256};
 
 /// What one check found.
@@ -11,6 +11,35 @@ pub struct Check {
     pub what: String,
     /// Why it fails, if it does.
     pub fault: Option<String>,
+}
+
+/// Why a check of a published draw fails.
+#[derive(Debug, Clone, thiserror::Error)]
+enum DrawError {
+    #[error("the draw is not held yet")]
+    NotHeld,
+    #[error("the lobby is not closed yet")]
+    LobbyOpen,
+    #[error("it is not published")]
+    NotPublished,
+    #[error("without the beacon's value there is no order")]
+    NoBeaconValue,
+    #[error(transparent)]
+    Beacon(#[from] BeaconError),
+    #[error("{0} bytes are not a list of 32-byte tickets")]
+    CohortLength(usize),
+    #[error("{0} does not come before {1}")]
+    Unsorted(Bytes32, Bytes32),
+    #[error("{counted} were counted, the cohort has {found}")]
+    Count { counted: usize, found: usize },
+    #[error("published: {published}, computed: {computed}")]
+    Mismatch { published: Bytes32, computed: Bytes32 },
+    #[error("{0}: the ticket is not at index {1}")]
+    NotAtIndex(&'static str, usize),
+    #[error("{0}: invalid audit path for index {1}")]
+    InvalidPath(&'static str, usize),
+    #[error("{0}: {1}")]
+    WrongRoot(&'static str, Box<Self>),
 }
 
 /// Everything that was published.
@@ -26,28 +55,34 @@ pub struct Published<'a> {
 /// Makes every check; those that need what another found wrong fail too.
 pub fn all(published: &Published<'_>) -> Vec<Check> {
     let mut checks = Vec::new();
-    let mut note = |what: &str, outcome: Result<(), String>| {
-        checks.push(Check { what: what.to_owned(), fault: outcome.err() });
+    let mut note = |what: &str, outcome: Result<(), DrawError>| {
+        checks.push(Check { what: what.to_owned(), fault: outcome.err().map(|error| error.to_string()) });
     };
     let draw = published.draw;
     note("the seed opens the commitment", seed_opens(draw));
     let mut randomness = None;
     if let Some(beacon) = &draw.beacon {
-        note("the beacon is named by a round and its true time", quicknet::is_named_truly(beacon));
+        note(
+            "the beacon is named by a round and its true time",
+            quicknet::is_named_truly(beacon).map_err(DrawError::from),
+        );
         let verified = quicknet::verified(beacon);
         randomness = verified.as_ref().ok().copied();
-        note("the beacon's value is the signed value of that round", verified.map(drop));
+        note(
+            "the beacon's value is the signed value of that round",
+            verified.map(drop).map_err(DrawError::from),
+        );
     }
     let tickets = tickets(published.cohort);
     note(
         "the cohort is ascending, and names nobody twice",
-        tickets.as_deref().map_err(String::clone).and_then(ascending),
+        tickets.as_deref().map_err(DrawError::clone).and_then(ascending),
     );
     let tickets = tickets.unwrap_or_default();
     note("the cohort has as many tickets as were counted", counted(draw, &tickets));
     note("the cohort's root is that of its tickets", same(draw.cohort_root, root(&tickets)));
     let order = order(draw, randomness, &tickets);
-    let order_root = order.as_ref().map_err(String::clone).map(|order| root(order));
+    let order_root = order.as_ref().map_err(DrawError::clone).map(|order| root(order));
     note(
         "the order's root is that of the tickets by SHA-256(seed, cohort root, beacon, ticket)",
         order_root.and_then(|computed| same(draw.order_root, computed)),
@@ -89,43 +124,43 @@ pub fn kept(name: &str, saved: &Draw, now: &Draw) -> Check {
     Check { what: format!("{name} says the same"), fault }
 }
 
-fn seed_opens(draw: &Draw) -> Result<(), String> {
-    let seed = draw.seed.ok_or("the draw is not held yet")?;
+fn seed_opens(draw: &Draw) -> Result<(), DrawError> {
+    let seed = draw.seed.ok_or(DrawError::NotHeld)?;
     same(Some(draw.seed_commitment), sha256(&[&seed.0]))
 }
 
-fn tickets(cohort: &[u8]) -> Result<Vec<Bytes32>, String> {
+fn tickets(cohort: &[u8]) -> Result<Vec<Bytes32>, DrawError> {
     let (tickets, rest) = cohort.as_chunks::<32>();
     match rest {
         [] => Ok(tickets.iter().map(|ticket| Bytes32(*ticket)).collect()),
-        _ => Err(format!("{} bytes are not a list of 32-byte tickets", cohort.len())),
+        _ => Err(DrawError::CohortLength(cohort.len())),
     }
 }
 
-fn ascending(tickets: &[Bytes32]) -> Result<(), String> {
+fn ascending(tickets: &[Bytes32]) -> Result<(), DrawError> {
     match tickets.windows(2).find(|pair| pair[0] >= pair[1]) {
-        Some(pair) => Err(format!("{} does not come before {}", pair[0], pair[1])),
+        Some(pair) => Err(DrawError::Unsorted(pair[0], pair[1])),
         None => Ok(()),
     }
 }
 
-fn counted(draw: &Draw, tickets: &[Bytes32]) -> Result<(), String> {
+fn counted(draw: &Draw, tickets: &[Bytes32]) -> Result<(), DrawError> {
     match draw.count {
         Some(count) if count == tickets.len() => Ok(()),
-        Some(count) => Err(format!("{count} were counted, the cohort has {}", tickets.len())),
-        None => Err("the lobby is not closed yet".to_owned()),
+        Some(count) => Err(DrawError::Count { counted: count, found: tickets.len() }),
+        None => Err(DrawError::LobbyOpen),
     }
 }
 
 /// The drawn order, computed anew.
-fn order(draw: &Draw, randomness: Option<Bytes32>, tickets: &[Bytes32]) -> Result<Vec<Bytes32>, String> {
+fn order(draw: &Draw, randomness: Option<Bytes32>, tickets: &[Bytes32]) -> Result<Vec<Bytes32>, DrawError> {
     let (Some(seed), Some(cohort_root)) = (draw.seed, draw.cohort_root) else {
-        return Err("the draw is not held yet".to_owned());
+        return Err(DrawError::NotHeld);
     };
     let beacon: &[u8] = match (&draw.beacon, &randomness) {
         (None, _) => &[],
         (Some(_), Some(randomness)) => &randomness.0,
-        (Some(_), None) => return Err("without the beacon's value there is no order".to_owned()),
+        (Some(_), None) => return Err(DrawError::NoBeaconValue),
     };
     let key = |ticket: &Bytes32| sha256(&[&seed.0, &cohort_root.0, beacon, &ticket.0]);
     let mut keyed: Vec<(Bytes32, Bytes32)> = tickets.iter().map(|ticket| (key(ticket), *ticket)).collect();
@@ -133,33 +168,33 @@ fn order(draw: &Draw, randomness: Option<Bytes32>, tickets: &[Bytes32]) -> Resul
     Ok(keyed.into_iter().map(|(_, ticket)| ticket).collect())
 }
 
-fn same(published: Option<Bytes32>, computed: Bytes32) -> Result<(), String> {
+fn same(published: Option<Bytes32>, computed: Bytes32) -> Result<(), DrawError> {
     match published {
         Some(published) if published == computed => Ok(()),
-        Some(published) => Err(format!("published: {published}, computed: {computed}")),
-        None => Err("it is not published".to_owned()),
+        Some(published) => Err(DrawError::Mismatch { published, computed }),
+        None => Err(DrawError::NotPublished),
     }
 }
 
 /// A ticket's proofs: that it was in the cohort, and where it was drawn.
-fn proven(draw: &Draw, tickets: &[Bytes32], order: &[Bytes32], proof: &Proof) -> Result<(), String> {
-    let drawn = proof.order.as_ref().ok_or("the draw is not held yet")?;
+fn proven(draw: &Draw, tickets: &[Bytes32], order: &[Bytes32], proof: &Proof) -> Result<(), DrawError> {
+    let drawn = proof.order.as_ref().ok_or(DrawError::NotHeld)?;
     included("cohort", draw.cohort_root, tickets, &proof.cohort, &proof.ticket)?;
     included("order", draw.order_root, order, drawn, &proof.ticket)
 }
 
 fn included(
-    name: &str,
+    name: &'static str,
     root: Option<Bytes32>,
     leaves: &[Bytes32],
     inclusion: &Inclusion,
     ticket: &Bytes32,
-) -> Result<(), String> {
+) -> Result<(), DrawError> {
     let Inclusion { index, path } = inclusion;
     if leaves.get(*index) != Some(ticket) {
-        return Err(format!("{name}: the ticket is not at index {index}"));
+        return Err(DrawError::NotAtIndex(name, *index));
     }
     let reached = root_of_path(ticket, *index, leaves.len(), path);
-    let reached = reached.ok_or(format!("{name}: invalid audit path for index {index}"))?;
-    same(root, reached).map_err(|fault| format!("{name}: {fault}"))
+    let reached = reached.ok_or(DrawError::InvalidPath(name, *index))?;
+    same(root, reached).map_err(|error| DrawError::WrongRoot(name, Box::new(error)))
 }

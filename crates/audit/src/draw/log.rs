@@ -32,7 +32,7 @@ pub(crate) fn order_of(
 }
 
 /// Whether the value is the signed one of the round that was named.
-pub(crate) fn is_signed(named: &Beacon, value: &BeaconValue) -> Result<(), String> {
+pub(crate) fn is_signed(named: &Beacon, value: &BeaconValue) -> Result<(), quicknet::BeaconError> {
     let beacon = Published {
         source: value.source.clone(),
         round: value.round,

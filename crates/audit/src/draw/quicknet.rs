@@ -14,38 +14,67 @@ const GENESIS_S: i64 = 1_692_803_367;
 const PERIOD_S: i64 = 3;
 const DOMAIN: &[u8] = b"BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 
+/// Why a draw's beacon value is invalid.
+#[derive(Debug, Clone, thiserror::Error)]
+pub(crate) enum BeaconError {
+    #[error("unsupported beacon source `{0}`")]
+    UnsupportedSource(String),
+    #[error("`{0}` is not a valid time")]
+    InvalidTime(String),
+    #[error("round {0} is not published at {1}")]
+    WrongTime(u64, String),
+    #[error("its round is missing")]
+    NoSignature,
+    #[error("its signature is not 96 lower-case hexadecimal digits")]
+    MalformedSignature,
+    #[error("the public key is unreadable")]
+    MalformedKey,
+    #[error("the published randomness is not the SHA-256 of the signature")]
+    WrongRandomness,
+    #[error("the public key: {0:?}")]
+    InvalidKey(BLST_ERROR),
+    #[error("the signature is not that of round {0}")]
+    WrongSignature(u64),
+    #[error("round {} of {} was used, but round {} of {} was announced", .used.0, .used.1, .announced.0, .announced.1)]
+    OtherRound { used: (u64, String), announced: (u64, String) },
+    #[error("one was announced, but none was used")]
+    Unused,
+    #[error("none was announced, but one was used")]
+    Unannounced,
+}
+
 /// Whether the beacon that was named is one whose time is true.
-pub(super) fn is_named_truly(beacon: &Beacon) -> Result<(), String> {
+pub(super) fn is_named_truly(beacon: &Beacon) -> Result<(), BeaconError> {
     if beacon.source != "drand-quicknet" {
-        return Err(format!("unsupported beacon source `{}`", beacon.source));
+        return Err(BeaconError::UnsupportedSource(beacon.source.clone()));
     }
     let time: jiff::Timestamp =
-        beacon.round_at.parse().map_err(|_| format!("`{}` is not a valid time", beacon.round_at))?;
+        beacon.round_at.parse().map_err(|_| BeaconError::InvalidTime(beacon.round_at.clone()))?;
     let since_genesis = i64::try_from(beacon.round).ok().and_then(|round| (round - 1).checked_mul(PERIOD_S));
     let comes_out = since_genesis.filter(|since| *since >= 0).and_then(|since| GENESIS_S.checked_add(since));
     match comes_out {
         Some(second) if time == jiff::Timestamp::from_second(second).unwrap_or_default() => Ok(()),
-        _ => Err(format!("round {} is not published at {}", beacon.round, beacon.round_at)),
+        _ => Err(BeaconError::WrongTime(beacon.round, beacon.round_at.clone())),
     }
 }
 
 /// The randomness of the beacon's round, if its signature is the round's.
-pub(super) fn verified(beacon: &Beacon) -> Result<Bytes32, String> {
-    let text = beacon.signature.as_deref().ok_or("its round is missing")?;
-    let signature: [u8; 48] = bytes(text).ok_or("its signature is not 96 lower-case hexadecimal digits")?;
-    let key: [u8; 96] = bytes(PUBLIC_KEY).ok_or("the public key is unreadable")?;
-    let key = PublicKey::key_validate(&key).map_err(|error| format!("the public key: {error:?}"))?;
+pub(super) fn verified(beacon: &Beacon) -> Result<Bytes32, BeaconError> {
+    let text = beacon.signature.as_deref().ok_or(BeaconError::NoSignature)?;
+    let signature: [u8; 48] = bytes(text).ok_or(BeaconError::MalformedSignature)?;
+    let key: [u8; 96] = bytes(PUBLIC_KEY).ok_or(BeaconError::MalformedKey)?;
+    let key = PublicKey::key_validate(&key).map_err(BeaconError::InvalidKey)?;
     let point = Signature::sig_validate(&signature, true);
     let message = sha256(&[&beacon.round.to_be_bytes()]);
     let is_the_rounds = point.is_ok_and(|point| {
         point.verify(true, &message.0, DOMAIN, &[], &key, true) == BLST_ERROR::BLST_SUCCESS
     });
     if !is_the_rounds {
-        return Err(format!("the signature is not that of round {}", beacon.round));
+        return Err(BeaconError::WrongSignature(beacon.round));
     }
     let randomness = sha256(&[&signature]);
     match beacon.randomness {
         Some(published) if published == randomness => Ok(randomness),
-        _ => Err("the published randomness is not the SHA-256 of the signature".to_owned()),
+        _ => Err(BeaconError::WrongRandomness),
     }
 }

@@ -8,7 +8,7 @@ use usher_events::states::OpeningState;
 use super::Broken;
 use super::check::{By, Check, narrow};
 use super::sale::Sale;
-use crate::draw;
+use crate::draw::{self, BeaconError};
 
 /// When round 0 of drand's quicknet would have come out, and the time between rounds.
 const ROUND_0_MS: i128 = 1_692_803_364_000;
@@ -56,7 +56,7 @@ impl Sale {
             check.broke(Broken::Seed);
         }
         if let Err(fault) = lobby.beacon_is_named(event) {
-            check.broke(Broken::Beacon { fault });
+            check.broke(Broken::Beacon { fault: fault.to_string() });
         }
         let beacon = event.beacon.as_ref().map(|value| &value.randomness);
         let order = draw::order_of(&event.seed, &lobby.root, beacon, std::mem::take(&mut lobby.tickets));
@@ -96,18 +96,18 @@ impl Lobby {
     }
 
     /// The beacon's value is the signed one of the announced round.
-    fn beacon_is_named(&self, event: &DrawHeld) -> Result<(), String> {
+    fn beacon_is_named(&self, event: &DrawHeld) -> Result<(), BeaconError> {
         match (&self.beacon, &event.beacon) {
             (None, None) => Ok(()),
             (Some(named), Some(value)) if (&named.source, named.round) == (&value.source, value.round) => {
                 draw::is_signed(named, value)
             }
-            (Some(named), Some(value)) => Err(format!(
-                "round {} of {} was used, but round {} of {} was announced",
-                value.round, value.source, named.round, named.source
-            )),
-            (Some(_), None) => Err("one was announced, but none was used".to_owned()),
-            (None, Some(_)) => Err("none was announced, but one was used".to_owned()),
+            (Some(named), Some(value)) => Err(BeaconError::OtherRound {
+                used: (value.round, value.source.clone()),
+                announced: (named.round, named.source.clone()),
+            }),
+            (Some(_), None) => Err(BeaconError::Unused),
+            (None, Some(_)) => Err(BeaconError::Unannounced),
         }
     }
 }

@@ -11,6 +11,21 @@ use utoipa::openapi::OpenApi;
 
 use crate::problem::TYPE_PREFIX;
 
+/// How a response differs from the OpenAPI document.
+#[derive(Debug, thiserror::Error)]
+enum SpecError {
+    #[error("the status is not announced")]
+    Status,
+    #[error("the announced body is missing")]
+    MissingBody,
+    #[error("the media type is not announced")]
+    MediaType,
+    #[error("`{0}` is no `{1}`")]
+    ProblemType(String, String),
+    #[error("body{0}: {1}")]
+    Body(String, String),
+}
+
 /// What routes say of themselves.
 #[derive(Debug, Clone)]
 pub struct ApiSpec {
@@ -69,24 +84,24 @@ impl ApiSpec {
         self.check_operation(operation, answered).map_err(|fault| format!("{fault}: {answered:?}"))
     }
 
-    fn check_operation(&self, operation: &Value, answered: &Answered<'_>) -> Result<(), String> {
+    fn check_operation(&self, operation: &Value, answered: &Answered<'_>) -> Result<(), SpecError> {
         let said = &operation["responses"][answered.status.to_string()];
-        let description = said["description"].as_str().ok_or("the status is not announced")?;
+        let description = said["description"].as_str().ok_or(SpecError::Status)?;
         if answered.media_type.is_empty() {
             let none = said.get("content").is_none();
-            return if none { Ok(()) } else { Err("the announced body is missing".to_owned()) };
+            return if none { Ok(()) } else { Err(SpecError::MissingBody) };
         }
-        let content = said["content"].get(answered.media_type).ok_or("the media type is not announced")?;
+        let content = said["content"].get(answered.media_type).ok_or(SpecError::MediaType)?;
         if answered.status >= 400 {
             let kind = answered.body["type"].as_str().unwrap_or_default().trim_start_matches(TYPE_PREFIX);
             if !description.contains(&format!("`{kind}`")) {
-                return Err(format!("`{description}` is no `{kind}`"));
+                return Err(SpecError::ProblemType(description.to_owned(), kind.to_owned()));
             }
         }
         if !answered.media_type.ends_with("json") {
             return Ok(());
         }
-        self.fits(&content["schema"], answered.body).map_err(|(at, fault)| format!("body{at}: {fault}"))
+        self.fits(&content["schema"], answered.body).map_err(|(at, fault)| SpecError::Body(at, fault))
     }
 
     /// Validates `value` against `schema`. An error has a JSON pointer and a reason.

@@ -204,16 +204,20 @@ impl Tls {
     }
 }
 
+#[derive(Debug, thiserror::Error)]
+#[error("no authentication token: {0}")]
+struct NoTokenError(String);
+
 impl State {
     fn knows_of_token(&self) -> bool {
         let is_needed = matches!(self.access.login, Some(Login::Token));
         !is_needed || self.token.is_some() || self.no_token.is_some()
     }
 
-    fn good_token(&self) -> Result<OAuthToken, String> {
+    fn good_token(&self) -> Result<OAuthToken, NoTokenError> {
         let why = || self.no_token.clone().unwrap_or_else(|| "none has been fetched yet".to_owned());
         let token = self.token.as_ref().filter(|token| token.expires_at > SystemTime::now());
-        let token = token.ok_or_else(|| format!("no authentication token: {}", why()))?;
+        let token = token.ok_or_else(|| NoTokenError(why()))?;
         let lifetime = token.expires_at.duration_since(SystemTime::UNIX_EPOCH).unwrap_or(Duration::ZERO);
         Ok(OAuthToken {
             token: token.value.expose_secret().to_owned(),
@@ -223,7 +227,7 @@ impl State {
     }
 
     /// Sets how a new client reaches the brokers.
-    fn set(&self, client: &mut ClientConfig) -> Result<(), String> {
+    fn set(&self, client: &mut ClientConfig) -> Result<(), NoTokenError> {
         let Access { tls, login } = &self.access;
         client.set(
             "security.protocol",
@@ -329,7 +333,7 @@ impl KafkaConfig {
 
     fn secured(&self, settings: &ClientConfig) -> Result<ClientConfig, ConfigFault> {
         let mut settings = settings.clone();
-        self.security.state().set(&mut settings).map_err(ConfigFault)?;
+        self.security.state().set(&mut settings).map_err(|error| ConfigFault(error.to_string()))?;
         settings.extend(self.chosen());
         Ok(settings)
     }

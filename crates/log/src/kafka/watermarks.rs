@@ -15,7 +15,7 @@ use tokio::sync::oneshot;
 
 use super::contact::{self, Contact};
 use super::security::CachedClient;
-use super::{KafkaConfig, signed};
+use super::{ConfigFault, KafkaConfig, signed};
 use crate::Partition;
 
 /// The timeout of a batch, after which its partitions are looked up one by one.
@@ -25,6 +25,17 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A partition's first offset, and the offset after its last record.
 type Marks = (i64, i64);
+
+/// Why a partition's watermarks could not be fetched.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum WatermarkError {
+    #[error(transparent)]
+    Client(#[from] ConfigFault),
+    #[error(transparent)]
+    Task(#[from] tokio::task::JoinError),
+    #[error("{0}")]
+    Broker(String),
+}
 
 pub(super) struct Watermarks {
     config: Arc<KafkaConfig>,
@@ -48,7 +59,7 @@ impl Watermarks {
     }
 
     /// The marks of `partition`, or why the brokers do not give them now.
-    pub(super) async fn of(self: &Arc<Self>, partition: Partition) -> Result<Marks, String> {
+    pub(super) async fn of(self: &Arc<Self>, partition: Partition) -> Result<Marks, WatermarkError> {
         let is_failing = self.failing.lock().contains(&partition);
         if !is_failing && let Ok(marks) = self.enqueue(partition).await {
             return Ok(marks);
@@ -56,7 +67,7 @@ impl Watermarks {
         self.failing.lock().insert(partition);
         let this = Arc::clone(self);
         let fetched = tokio::task::spawn_blocking(move || this.fetch_one(partition)).await;
-        let marks = fetched.map_err(|error| error.to_string())??;
+        let marks = fetched??;
         self.failing.lock().remove(&partition);
         Ok(marks)
     }
@@ -73,9 +84,9 @@ impl Watermarks {
         response
     }
 
-    fn client(&self) -> Result<Arc<BaseConsumer<Contact>>, String> {
+    fn client(&self) -> Result<Arc<BaseConsumer<Contact>>, WatermarkError> {
         let make = || self.config.make(&self.config.metadata_client(), self.contact.clone());
-        let client = self.client.get(&self.config.security, make).map_err(|fault| fault.to_string())?;
+        let client = self.client.get(&self.config.security, make)?;
         // It may need a token before it can ask.
         contact::serve(&client);
         Ok(client)
@@ -115,14 +126,14 @@ impl Watermarks {
         Some(found.collect())
     }
 
-    fn fetch_one(&self, partition: Partition) -> Result<Marks, String> {
+    fn fetch_one(&self, partition: Partition) -> Result<Marks, WatermarkError> {
         let (client, topic) = (self.client()?, &self.config.topic);
         client.fetch_watermarks(topic, signed(partition), TIMEOUT).map_err(|error| {
             // librdkafka goes on asking a leader that died until it
             // refreshes what it knows of the topic, every five minutes.
             drop(client.fetch_metadata(Some(topic), TIMEOUT));
             contact::serve(&client);
-            self.contact.explain(&error)
+            WatermarkError::Broker(self.contact.explain(&error))
         })
     }
 }

@@ -109,14 +109,23 @@ impl Part for Bookings {
     }
 }
 
+/// Why a change does not fit the view.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum ChangeError {
+    #[error("{0} already exists")]
+    Exists(String),
+    #[error("{0} is missing")]
+    Missing(String),
+}
+
 impl Bookings {
     /// Says which of `changes` cannot be applied, before any is.
-    pub(super) fn check(&self, changes: &[Change]) -> Result<(), String> {
+    pub(super) fn check(&self, changes: &[Change]) -> Result<(), ChangeError> {
         let new = |there: bool, what: &dyn std::fmt::Display| {
-            if there { Err(format!("{what} already exists")) } else { Ok(()) }
+            if there { Err(ChangeError::Exists(what.to_string())) } else { Ok(()) }
         };
         let old = |there: bool, what: &dyn std::fmt::Display| {
-            if there { Ok(()) } else { Err(format!("{what} is missing")) }
+            if there { Ok(()) } else { Err(ChangeError::Missing(what.to_string())) }
         };
         let comes = |name: &PlanName| {
             changes.iter().any(|change| matches!(change, Change::Plan(new, _) if new == name))

@@ -17,6 +17,7 @@ use super::trail::Trail;
 use crate::history::{Stage, Tally};
 use crate::memory_store::Part;
 use crate::memory_store::cow_map::CowMap;
+use crate::queue::step::StepError;
 use crate::store::{Deadline, Located};
 
 /// One ticket.
@@ -88,12 +89,12 @@ impl Queue {
 
     /// Applies a step that leads to position `to`, or says why it cannot be and
     /// changes nothing.
-    pub(super) fn apply(&mut self, step: QueueStep, prepared: Prepared, to: Offset) -> Result<(), String> {
+    pub(super) fn apply(&mut self, step: QueueStep, prepared: Prepared, to: Offset) -> Result<(), StepError> {
         match step {
             QueueStep::Small { tickets, status, halls } => {
                 let unknown = |step: &&TicketStep| !step.joins && !self.tickets.contains_key(&step.ticket);
                 if let Some(unknown) = tickets.iter().find(unknown) {
-                    return Err(format!("there is no ticket {}", unknown.ticket));
+                    return Err(StepError::UnknownTicket(unknown.ticket));
                 }
                 if let Some(patch) = status {
                     self.brief.status.patch(patch)?;
@@ -102,9 +103,9 @@ impl Queue {
                 halls.into_iter().for_each(|touched| self.brief.halls.note(touched, to));
             }
             QueueStep::LobbyClosed { cohort_root, count } => {
-                let Prepared::Cohort(cohort) = prepared else { return Err("no cohort".to_owned()) };
+                let Prepared::Cohort(cohort) = prepared else { return Err(StepError::NoCohort) };
                 if cohort.len() != count as usize {
-                    return Err(format!("the cohort has {} tickets, not {count}", cohort.len()));
+                    return Err(StepError::CohortSize { found: cohort.len(), expected: count });
                 }
                 self.cohort = cohort;
                 self.brief.status.state = OpeningState::Drawing;
@@ -113,7 +114,7 @@ impl Queue {
             }
             QueueStep::DrawHeld { seed, beacon, order_root } => {
                 let Prepared::Drawn { order, absent } = prepared else {
-                    return Err("a draw before the lobby closed".to_owned());
+                    return Err(StepError::EarlyDraw);
                 };
                 let draw = &mut self.brief.status.draw;
                 (draw.seed, draw.beacon_value, draw.order_root) = (Some(seed), beacon, Some(order_root));

@@ -22,7 +22,22 @@ pub enum SecretSource {
 #[error("{setting}: {why}")]
 pub struct Fault {
     setting: String,
-    why: String,
+    why: ReferenceError,
+}
+
+/// Why a reference cannot be resolved. No message quotes the secret.
+#[derive(Debug, thiserror::Error)]
+enum ReferenceError {
+    #[error("expected {{ file = \"PATH\" }} or {{ aws_secret = \"NAME\" }}, with a `key` where that is JSON")]
+    Malformed,
+    #[error("it was not fetched")]
+    NotFetched,
+    #[error("it is not a valid setting value")]
+    InvalidValue,
+    #[error("`{0}` is requested, but the secret is not a JSON object")]
+    NotAnObject(String),
+    #[error("there is no `{0}` in the JSON")]
+    MissingKey(String),
 }
 
 /// What a setting says instead of its value.
@@ -44,11 +59,9 @@ impl Reference {
     }
 
     /// None: `value` is the setting itself.
-    fn of(value: &Value) -> Option<Result<Self, String>> {
+    fn of(value: &Value) -> Option<Result<Self, ReferenceError>> {
         let table = value.as_dict().filter(|_| Self::is_meant(value))?;
-        let wrong =
-            "expected { file = \"PATH\" } or { aws_secret = \"NAME\" }, with a `key` where that is JSON";
-        Some(Self::read(table).ok_or_else(|| wrong.to_owned()))
+        Some(Self::read(table).ok_or(ReferenceError::Malformed))
     }
 
     fn read(table: &Dict) -> Option<Self> {
@@ -67,8 +80,8 @@ impl Reference {
     }
 
     /// What `contents` say, for a setting that is like `default`.
-    fn value(&self, default: Option<&Value>, contents: &Contents) -> Result<Value, String> {
-        let text = contents.get(&self.place).ok_or("it was not fetched")?.expose_secret();
+    fn value(&self, default: Option<&Value>, contents: &Contents) -> Result<Value, ReferenceError> {
+        let text = contents.get(&self.place).ok_or(ReferenceError::NotFetched)?.expose_secret();
         let part = match &self.key {
             Some(key) => &part(text, key)?,
             // Editors end the last line, too.
@@ -78,7 +91,7 @@ impl Reference {
             None | Some(Value::String(..)) => Ok(part.into()),
             // A list, as JSON or as it stands in the environment.
             Some(_) => match serde_json::from_str::<serde_json::Value>(part) {
-                Ok(json) => Value::serialize(json).map_err(|_| "it is not a valid setting value".to_owned()),
+                Ok(json) => Value::serialize(json).map_err(|_| ReferenceError::InvalidValue),
                 Err(_) => {
                     let Ok(value) = part.parse();
                     Ok(value)
@@ -89,14 +102,14 @@ impl Reference {
 }
 
 /// The value of `key` in an object.
-fn part(json: &str, key: &str) -> Result<String, String> {
+fn part(json: &str, key: &str) -> Result<String, ReferenceError> {
     // What is wrong with it is not told: that would tell of the secret.
-    let object: serde_json::Map<String, serde_json::Value> = serde_json::from_str(json)
-        .map_err(|_| format!("`{key}` is requested, but the secret is not a JSON object"))?;
+    let object: serde_json::Map<String, serde_json::Value> =
+        serde_json::from_str(json).map_err(|_| ReferenceError::NotAnObject(key.to_owned()))?;
     match object.get(key) {
         Some(serde_json::Value::String(text)) => Ok(text.clone()),
         Some(value) => Ok(value.to_string()),
-        None => Err(format!("there is no `{key}` in the JSON")),
+        None => Err(ReferenceError::MissingKey(key.to_owned())),
     }
 }
 

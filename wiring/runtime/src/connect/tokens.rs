@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 use tokio::sync::Notify;
 use tracing::{info, warn};
 use usher_log::kafka::{Security, Token};
-use usher_reach::aws::Aws;
+use usher_reach::aws::{Aws, AwsError};
 use usher_reach::backoff::Backoff;
 use usher_reach::fetch::Fetcher;
 use usher_reach::rotation::Rotating;
@@ -28,16 +28,23 @@ pub(super) enum Giver {
     Aws(String),
 }
 
+/// Why no new token could be fetched.
+#[derive(Debug, thiserror::Error)]
+enum RefreshError {
+    #[error("no AWS credentials found")]
+    NoCredentials,
+    #[error(transparent)]
+    Aws(#[from] AwsError),
+    #[error(transparent)]
+    Provider(#[from] token::TokenError),
+}
+
 impl Giver {
-    async fn token(&self, aws: Option<&Aws>) -> Result<token::Token, String> {
+    async fn token(&self, aws: Option<&Aws>) -> Result<token::Token, RefreshError> {
         match (self, aws) {
-            (Self::Aws(region), Some(aws)) => {
-                aws.kafka_token(region).await.map_err(|error| error.to_string())
-            }
-            (Self::Aws(_), None) => Err("no AWS credentials found".to_owned()),
-            (Self::Provider(fetcher, client), _) => {
-                client.get().token(fetcher).await.map_err(|error| error.to_string())
-            }
+            (Self::Aws(region), Some(aws)) => Ok(aws.kafka_token(region).await?),
+            (Self::Aws(_), None) => Err(RefreshError::NoCredentials),
+            (Self::Provider(fetcher, client), _) => Ok(client.get().token(fetcher).await?),
         }
     }
 }
@@ -60,7 +67,8 @@ pub(super) async fn keep(giver: Giver, security: Security, refused: Arc<Notify>)
                 security.show(Ok(Token { value, principal, expires_at }));
                 life.mul_f64(USED_FOR)
             }
-            Err(why) => {
+            Err(error) => {
+                let why = error.to_string();
                 if failures == 0 {
                     warn!(why, "failed to get a Kafka authentication token; retrying");
                 }

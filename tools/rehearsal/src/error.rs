@@ -1,0 +1,65 @@
+//! The errors of a rehearsal.
+
+use std::error::Error;
+use std::path::PathBuf;
+use std::process::ExitStatus;
+
+/// Why a rehearsal cannot be played or reported.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum RehearsalError {
+    #[error("--opening: {0}")]
+    OpeningId(#[from] usher_events::ids::InvalidId),
+    #[error("`{0}`: {1}")]
+    Address(String, &'static str),
+    #[error("there is no address")]
+    NoAddress,
+    #[error("an operator key is required to schedule the opening: set USHER_AUTH__OPERATOR_KEY")]
+    NoOperatorKey,
+    #[error("{0}: {1}")]
+    Host(&'static str, Box<dyn Error + Send + Sync>),
+    #[error("usher serve ended ({status}): {output}")]
+    HostExited { status: ExitStatus, output: String },
+    #[error("usher serve has ended: {output}")]
+    HostGone { output: String },
+    #[error("usher serve is not ready: {output}")]
+    HostNotReady { output: String },
+    #[error("usher serve does not stop")]
+    HostDoesNotStop,
+    #[error("an operator request failed with {status}: {body}")]
+    RequestFailed { status: u16, body: String },
+    #[error("an operator request has an unknown outcome: {0}")]
+    UnknownOutcome(String),
+    #[error("the source report cannot be read: {0}")]
+    SourceReport(serde_json::Error),
+    #[error(transparent)]
+    Histogram(#[from] hdrhistogram::CreationError),
+    #[error(transparent)]
+    Json(#[from] serde_json::Error),
+    #[error(transparent)]
+    Format(#[from] std::fmt::Error),
+    #[error("{0}: {1}")]
+    File(PathBuf, std::io::Error),
+}
+
+/// Why the log cannot be checked. The report prints the message in place of a verdict.
+#[derive(Debug, thiserror::Error)]
+pub(crate) enum LogError {
+    #[error(transparent)]
+    Stop(#[from] RehearsalError),
+    #[error(transparent)]
+    Open(#[from] usher_log::embedded::OpenError),
+    #[error(transparent)]
+    Connect(#[from] usher_runtime::RoleError),
+    #[error(transparent)]
+    Read(#[from] usher_log::ReadError),
+    #[error(transparent)]
+    Invalid(#[from] usher_audit::judge::Fault),
+    #[error("the log gives no more records")]
+    Stalled,
+    #[error("as the log cannot be reached: set USHER_KAFKA__BROKERS, or rehearse without an address")]
+    NoBrokers,
+    #[error("as the log could not be read: {0}")]
+    Topic(Box<Self>),
+    #[error("as the topic `{0}` has nothing of this opening: is it the right one?")]
+    WrongTopic(String),
+}
