@@ -166,6 +166,7 @@ mod tests {
     use usher_http::auth::Keys;
     use usher_http::pass::PassKeys;
     use usher_log::embedded::EmbeddedLog;
+    use usher_testing::Wait;
 
     use super::*;
 
@@ -211,18 +212,11 @@ mod tests {
         });
         let opening = OpeningId::new("concert").unwrap();
         assert!(usher_command::http::schedule_as("test", &state, &opening, &body).await.unwrap());
-        until(|| !state.writers.beacons().is_empty()).await;
+        WAIT.until("a request for a beacon", async || !state.writers.beacons().is_empty()).await;
         (threads, state)
     }
 
-    async fn until(is_so: impl Fn() -> bool) {
-        let waiting = async {
-            while !is_so() {
-                tokio::time::sleep(Duration::from_millis(2)).await;
-            }
-        };
-        tokio::time::timeout(Duration::from_secs(20), waiting).await.expect("this is never so");
-    }
+    const WAIT: Wait = Wait::up_to(Duration::from_secs(20)).every_ms(2);
 
     #[tokio::test]
     async fn a_relays_round_is_brought_once_it_is_there_and_right() {
@@ -247,7 +241,7 @@ mod tests {
             assert_eq!(state.writers.beacons().len(), 1, "still waiting");
         }
         beacons.look().await;
-        until(|| state.writers.beacons().is_empty()).await;
+        WAIT.until("the beacon", async || state.writers.beacons().is_empty()).await;
         beacons.look().await;
         assert_eq!(asked.load(Ordering::Relaxed), 5);
         assert!(beacons.waiting.is_empty());

@@ -417,12 +417,9 @@ mod tests {
         let keys = Arc::new(KeySet { fresh_for: Duration::from_millis(10), ..keys });
         keys.start().await.unwrap();
         std::fs::write(&file, set(&[ed25519("b")])).unwrap();
-        let forgotten = async {
-            while keys.state.lock().find(Some("a")).is_some() {
-                tokio::time::sleep(Duration::from_millis(5)).await;
-            }
-        };
-        tokio::time::timeout(Duration::from_secs(20), forgotten).await.expect("it is read again");
+        let forgotten = async || keys.state().find(Some("a")).is_none();
+        let wait = usher_testing::Wait::up_to(Duration::from_secs(20)).every_ms(5);
+        wait.until("the reload", forgotten).await;
     }
 
     /// A site that answers each request with the next of `answers`, the last
