@@ -417,7 +417,7 @@ mod tests {
         let keys = Arc::new(KeySet { fresh_for: Duration::from_millis(10), ..keys });
         keys.start().await.unwrap();
         std::fs::write(&file, set(&[ed25519("b")])).unwrap();
-        let forgotten = async || keys.state().find(Some("a")).is_none();
+        let forgotten = async || keys.state.lock().find(Some("a")).is_none();
         let wait = usher_testing::Wait::up_to(Duration::from_secs(20)).every_ms(5);
         wait.until("the reload", forgotten).await;
     }
