@@ -12,12 +12,12 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use usher_backup::inventory;
+use usher_testing::until;
 
 use self::site::{Site, blocks};
 use crate::failures::topic::Admin;
 use crate::releases::released::{check_serve, released, unpack, unpack_serve};
 use crate::support::machine;
-use crate::support::process::until;
 use crate::support::servers::Deployment;
 
 const BACKUP: &str = "docs/backup.md";

@@ -5,13 +5,11 @@ use std::time::Duration;
 use sqlx::postgres::PgPoolOptions;
 use tokio::net::{TcpListener, TcpStream};
 use usher_reach::database::{self, Database};
-
-use crate::scaling::projectors::eventually;
+use usher_testing::{stack_env, until};
 
 #[tokio::test]
 async fn a_login_outlives_the_caller_who_gave_up_and_fills_the_pool() {
-    let url =
-        std::env::var("USHER_POSTGRES__URL").expect("run this through `compose/stack run -- cargo test`");
+    let url = stack_env("USHER_POSTGRES__URL");
     let direct = database::options(&url, "", "").unwrap();
     let postgres = format!("{}:{}", direct.get_host(), direct.get_port());
     let proxy = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -29,7 +27,7 @@ async fn a_login_outlives_the_caller_who_gave_up_and_fills_the_pool() {
     // Only this connection is ever passed on.
     let mut server = TcpStream::connect(postgres).await.unwrap();
     tokio::spawn(async move { tokio::io::copy_bidirectional(&mut client, &mut server).await });
-    eventually("the abandoned login is in the pool", async || database.num_idle() == 1).await;
+    until("the abandoned login is in the pool", async || database.num_idle() == 1).await;
     let one: i32 = sqlx::query_scalar("SELECT 1").fetch_one(&database).await.unwrap();
     assert_eq!(one, 1);
 }

@@ -1,16 +1,15 @@
 //! Roles that run without some of their capabilities: Postgres is down, or a setting is missing.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::{Value, json};
+use usher_testing::{ApiClient, Process, Stack, Visitor, Wait};
 use uuid::Uuid;
 
 use crate::failures::outages::{complains, says};
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::Process;
 use crate::support::roles::Roles;
-use crate::support::servers::{Deployment, Stack};
+use crate::support::servers::Deployment;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -18,7 +17,7 @@ const TIMEOUT: Duration = Duration::from_secs(120);
 struct Updates(reqwest::Response);
 
 impl Updates {
-    async fn open(doors: &Doors) -> Self {
+    async fn open(doors: &ApiClient) -> Self {
         let url =
             format!("{}/v1/openings/{}/updates?compact=true&showing=evening", doors.query, doors.opening);
         Self(
@@ -42,17 +41,13 @@ impl Updates {
 }
 
 /// Polls the status until it is as `wanted`. No request may fail on the way.
-async fn status_when(doors: &Doors, wanted: impl Fn(&Value) -> bool) -> Value {
-    let begun = Instant::now();
-    loop {
+async fn status_when(doors: &ApiClient, wanted: impl Fn(&Value) -> bool) -> Value {
+    let check = async || {
         let status = doors.query("", "").await;
         assert_eq!(status.status, 200, "{status:?}");
-        if wanted(&status.body) {
-            return status.body;
-        }
-        assert!(begun.elapsed() < TIMEOUT, "{status:?}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+        if wanted(&status.body) { Ok(status.body) } else { Err(status) }
+    };
+    Wait::up_to(TIMEOUT).until("the status", check).await
 }
 
 async fn waiting_room_outlasts(place: &Deployment, begin_outage: impl FnOnce(), end_outage: impl FnOnce()) {
@@ -74,7 +69,7 @@ async fn waiting_room_outlasts(place: &Deployment, begin_outage: impl FnOnce(), 
     roles.projector.kill_and_restart();
     let query = Process::start(&["query"], &place.environment);
     query.ready().await;
-    let cold = Doors::new(warm.commands.clone(), query.url(), "journey");
+    let cold = ApiClient::new(warm.commands.clone(), query.url(), "journey");
     let joined = next.join(&warm).await.as_of();
     for (doors, query) in [(&warm, &roles.query), (&cold, &query)] {
         complains(query, "postgres").await;
@@ -114,8 +109,8 @@ async fn the_waiting_room_works_while_postgres_refuses_connections() {
     let _permit = machine::beside_others().await;
     let stack = Stack::postgres();
     let postgres = |action| stack.call(&["service", action, "postgres"]);
-    waiting_room_outlasts(&Deployment::on(&stack.addresses).await, || postgres("stop"), || postgres("start"))
-        .await;
+    let place = Deployment::on(&stack.addresses()).await;
+    waiting_room_outlasts(&place, || postgres("stop"), || postgres("start")).await;
 }
 
 #[tokio::test]
@@ -124,11 +119,11 @@ async fn the_waiting_room_works_while_postgres_hangs() {
     let mut place = Deployment::new().await;
     let way = place.detour("USHER_POSTGRES__URL");
     let recover = || {
-        way.silent_at(None);
-        way.end_the_silent();
+        way.stall_on(None);
+        way.close_stalled();
     };
     // Every message of the protocol has a zero byte in its length.
-    waiting_room_outlasts(&place, || way.silent_at(Some("\0")), recover).await;
+    waiting_room_outlasts(&place, || way.stall_on(Some("\0")), recover).await;
 }
 
 #[tokio::test]

@@ -8,12 +8,11 @@ use serde_json::json;
 use tokio::sync::Mutex;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::redis::{self, RedisQueues};
+use usher_testing::{ApiClient, Process, Stack, Visitor, Wait, succeeds};
 
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::Process;
 use crate::support::roles::Roles;
-use crate::support::servers::{Deployment, Shared, Stack};
+use crate::support::servers::{Deployment, Shared};
 use crate::support::shop::Shop;
 
 /// How long a role may take to notice.
@@ -32,34 +31,22 @@ fn running(shared: &OnceLock<Stack>) -> &Stack {
 
 /// Waits until the process says of `part` what is `wanted`.
 pub(crate) async fn says(process: &Process, part: &str, well: bool) {
-    let begun = Instant::now();
-    loop {
+    let check = async || {
         let ready = process.readiness().await;
         let state =
             ready.as_ref().map(|ready| ready["parts"][part].is_null() && ready["parts"].get(part).is_some());
-        if state == Some(well) {
-            return;
-        }
-        assert!(
-            begun.elapsed() < NOTICED_WITHIN,
-            "{part} well: {well}, but it says {ready:?}: {}",
-            process.log()
-        );
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
+        if state == Some(well) { Ok(()) } else { Err(ready) }
+    };
+    Wait::up_to(NOTICED_WITHIN).every_ms(100).until(&format!("{part} to be well: {well}"), check).await;
 }
 
 /// Waits until the process says that something is wrong with `part`; what.
 pub(crate) async fn complains(process: &Process, part: &str) -> String {
-    let begun = Instant::now();
-    loop {
+    let check = async || {
         let ready = process.readiness().await;
-        if let Some(said) = ready.as_ref().and_then(|ready| ready["parts"][part].as_str()) {
-            return said.to_owned();
-        }
-        assert!(begun.elapsed() < NOTICED_WITHIN, "{part} is well: {ready:?}: {}", process.log());
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
+        ready.as_ref().and_then(|ready| ready["parts"][part].as_str()).map(str::to_owned).ok_or(ready)
+    };
+    Wait::up_to(NOTICED_WITHIN).every_ms(100).until(&format!("a problem with {part}"), check).await
 }
 
 #[tokio::test]
@@ -68,7 +55,7 @@ async fn servers_that_go_away_are_named_and_waited_for() {
     let _turn = TURN.lock().await;
     let _permit = machine::beside_others().await;
     let stack = running(&shared);
-    let place = Deployment::on(&stack.addresses).await;
+    let place = Deployment::on(&stack.addresses()).await;
     let roles = Roles::start(&place, 1).await;
     let doors = roles.doors("journey");
     doors.schedule(40, 10).await;
@@ -134,7 +121,7 @@ async fn roles_that_start_before_their_servers_wait_for_them() {
     let _turn = TURN.lock().await;
     let _permit = machine::beside_others().await;
     let stack = running(&shared);
-    let place = Deployment::on(&stack.addresses).await;
+    let place = Deployment::on(&stack.addresses()).await;
     for server in ["redis", "postgres"] {
         stack.call(&["service", "stop", server]);
     }
@@ -144,7 +131,7 @@ async fn roles_that_start_before_their_servers_wait_for_them() {
     says(&command, "kafka", false).await;
     says(&projector, "redis", false).await;
     says(&query, "postgres", false).await;
-    let doors = Doors::new(vec![command.url()], query.url(), "journey");
+    let doors = ApiClient::new(vec![command.url()], query.url(), "journey");
     let path = format!("/tickets/{}", Visitor::new().ticket);
     let early = doors.once(&command.url(), Method::PUT, &path, "", Some(json!({}))).await.unwrap();
     assert_eq!(early.status, 503, "{early:?}");
@@ -152,8 +139,7 @@ async fn roles_that_start_before_their_servers_wait_for_them() {
     for server in ["redis", "postgres", "kafka-1"] {
         stack.call(&["service", "start", server]);
     }
-    let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    succeeds(&["migrate"], &place.environment).await;
     for process in [&command, &projector, &query] {
         process.ready().await;
     }
@@ -163,22 +149,18 @@ async fn roles_that_start_before_their_servers_wait_for_them() {
 async fn queue_views_do_not_wait_for_the_database_that_webhooks_need() {
     let _permit = machine::beside_others().await;
     let (stack, shop) = (Stack::postgres(), Shop::open().await);
-    let mut place = Deployment::on(&stack.addresses).await;
+    let mut place = Deployment::on(&stack.addresses()).await;
     place.environment.push(shop.setting());
-    let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    succeeds(&["migrate"], &place.environment).await;
     stack.call(&["service", "stop", "postgres"]);
     let start = |role: &str| Process::start(&[role], &place.environment);
     let (command, projector) = (start("command"), start("projector"));
     command.ready().await;
     let client = redis::client(place.told("USHER_REDIS__URL")).unwrap();
     let views = RedisQueues::new(client, place.told("USHER_REDIS__PREFIX")).unwrap();
-    let begun = Instant::now();
     // Each partition has its owner's takeover.
-    while views.reached(0).await.unwrap().position == 0 {
-        assert!(begun.elapsed() < NOTICED_WITHIN, "nothing is projected: {}", projector.log());
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    let projected = async || views.reached(0).await.unwrap().position > 0;
+    Wait::up_to(NOTICED_WITHIN).until("the first projected record", projected).await;
     says(&projector, "postgres", false).await;
     stack.call(&["service", "start", "postgres"]);
     projector.ready().await;

@@ -5,11 +5,12 @@ use std::time::{Duration, Instant};
 use rdkafka::consumer::{BaseConsumer, Consumer};
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
+use usher_testing::{Stack, Visitor};
 
-use crate::support::crowd::{Load, Visitor};
+use crate::support::crowd::Load;
 use crate::support::machine;
 use crate::support::roles::{PARTITIONS, Roles};
-use crate::support::servers::{Deployment, Stack};
+use crate::support::servers::Deployment;
 
 /// Which broker leads the opening's partition.
 fn leader(place: &Deployment, opening: &str) -> i32 {
@@ -30,7 +31,7 @@ fn leader(place: &Deployment, opening: &str) -> i32 {
 async fn writes_go_on_when_the_leader_of_three_brokers_is_killed() {
     let _permit = machine::alone().await;
     let stack = Stack::three_brokers();
-    let place = Deployment::on(&stack.addresses).await;
+    let place = Deployment::on(&stack.addresses()).await;
     let roles = Roles::start(&place, 2).await;
     let doors = roles.doors("journey");
     doors.schedule(3_000, 200).await;
@@ -42,7 +43,7 @@ async fn writes_go_on_when_the_leader_of_three_brokers_is_killed() {
     let alone = roles.doors("journey");
     let joined = Visitor::new().join(&alone).await;
     // Only who had to ask again may hear that it was done already.
-    let asked_again = alone.seen().unanswered > 0 || !alone.seen().later.is_empty();
+    let asked_again = alone.stats().unanswered > 0 || !alone.stats().unavailable.is_empty();
     assert!(joined.status == 201 || joined.status == 200 && asked_again, "{joined:?}");
     let gap = killed.elapsed();
     load.go_on(200, Duration::from_secs(60)).await;

@@ -9,11 +9,10 @@ use reqwest::Method;
 use serde_json::json;
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
+use usher_testing::{ApiClient, ApiResponse, Process, Visitor, succeeds};
 
 use crate::failures::outages::{complains, says};
-use crate::support::crowd::{Answer, Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::Process;
 use crate::support::roles::{PARTITIONS, Roles};
 use crate::support::servers::Deployment;
 
@@ -63,7 +62,7 @@ impl<'a> Admin<'a> {
 }
 
 /// A join that is not repeated.
-async fn join_once(doors: &Doors) -> Answer {
+async fn join_once(doors: &ApiClient) -> ApiResponse {
     let path = format!("/tickets/{}", Visitor::new().ticket);
     let answer = doors.once(&doors.commands[0], Method::PUT, &path, "", Some(json!({}))).await;
     answer.expect("the join is answered")
@@ -96,9 +95,8 @@ async fn while_brokers_may_delete_the_log_no_command_is_taken_and_mending_it_is_
     assert!(refused.retry_after.is_some(), "{refused:?}");
 
     let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_eq!(migrate.ended().await, Some(1), "it changes nothing unasked: {}", migrate.log());
-    let mut repair = Process::start(&["migrate", "--repair"], &place.environment);
-    assert_eq!(repair.ended().await, Some(0), "{}", repair.log());
+    assert_eq!(migrate.exited().await, Some(1), "it changes nothing unasked: {}", migrate.log());
+    succeeds(&["migrate", "--repair"], &place.environment).await;
     for role in [&roles.commands[0], &roles.projector] {
         role.ready().await;
         says(role, "topic", true).await;
@@ -125,7 +123,7 @@ async fn a_log_whose_beginning_was_deleted_is_told_from_a_new_one() {
     assert_eq!(join_once(&doors).await.status, 503);
     for role in ["command", "projector"] {
         let mut late = Process::start(&[role], &place.environment);
-        assert_eq!(late.ended().await, Some(1), "{}", late.log());
+        assert_eq!(late.exited().await, Some(1), "{}", late.log());
         assert!(late.log().contains(&gone), "{}", late.log());
     }
 }

@@ -5,13 +5,12 @@ use std::sync::Arc;
 use serde_json::json;
 use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::{Log, ReportSink};
+use usher_testing::{ApiClient, Visitor, until};
 use uuid::Uuid;
 
 use super::OPERATIONS;
 use super::site::{Site, blocks};
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::until;
 use crate::support::servers::Deployment;
 
 /// Appends a hold of a seat that does not exist, and returns its offset.
@@ -61,7 +60,7 @@ async fn the_sale_goes_on_once_a_bad_record_is_passed_over_and_skipped() {
     }
     command.ready().await;
     query.ready().await;
-    let (doors, hold) = (Doors::new(vec![command.url()], query.url(), "gala"), Uuid::new_v4());
+    let (doors, hold) = (ApiClient::new(vec![command.url()], query.url(), "gala"), Uuid::new_v4());
     let path = format!("/holds/{hold}?after={}", visitor.hold(&doors, hold, &["S1"]).await.as_of());
     until("the view", async || doors.query(&path, &visitor.secret).await.status == 200).await;
 }

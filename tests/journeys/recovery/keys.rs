@@ -2,14 +2,12 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
+use usher_testing::{OPERATOR_KEY, Process, Visitor, free_port, until};
 use uuid::Uuid;
 
 use super::site::{Running, Site, blocks};
 use crate::releases::released::{CLAIM_OF_ANN, play, with_claims};
-use crate::support::crowd::Visitor;
 use crate::support::machine;
-use crate::support::own_redis::free_port;
-use crate::support::process::{OPERATOR_KEY, Process, until};
 use crate::support::servers::Deployment;
 
 async fn status(instance: &Process, key: &str) -> u16 {

@@ -4,12 +4,11 @@ use std::fs;
 use std::path::Path;
 
 use serde_json::json;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, succeeds};
 use uuid::Uuid;
 
 use crate::releases::released::{goes_on, play, with_claims};
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process};
 use crate::support::servers::Deployment;
 use crate::support::shop::Shop;
 
@@ -19,7 +18,7 @@ type Environment = Vec<(String, String)>;
 async fn copy(environment: &Environment, from: &str, to: &str, more: &[&str]) -> (String, bool) {
     let words = [&["log", "copy", "--from", from, "--to", to], more].concat();
     let mut copying = Process::start(&words, environment);
-    let code = copying.ended().await;
+    let code = copying.exited().await;
     (copying.log(), code == Some(0))
 }
 
@@ -41,12 +40,11 @@ async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
     let data = dir.path().join("data").display().to_string();
     let mut place = Deployment::new().await;
     place.environment.extend([shop.setting(), with_claims(dir.path()), setting("USHER_DATA__DIR", &data)]);
-    let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    succeeds(&["migrate"], &place.environment).await;
 
     let mut one = Process::start(&["serve"], &place.environment);
     one.ready().await;
-    let there = |opening: &str| Doors::new(vec![one.url()], one.url(), opening);
+    let there = |opening: &str| ApiClient::new(vec![one.url()], one.url(), opening);
     let told = play(there).await;
     copied(&place.environment, &data, "kafka").await;
     // Meanwhile somebody chooses a seat, and pays when the house has moved.
@@ -64,7 +62,7 @@ async fn an_evening_that_begins_on_one_machine_goes_on_on_several() {
     for role in &roles {
         role.ready().await;
     }
-    let here = |opening: &str| Doors::new(vec![roles[0].url()], roles[2].url(), opening);
+    let here = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
     here("second").caught_up(&held.as_of()).await;
     let booked = visitor.book(&here("second"), Uuid::new_v4(), hold).await;
     assert_eq!(booked.status, 201, "{booked:?}");
@@ -90,7 +88,7 @@ async fn a_backup_brings_back_an_evening_whose_disk_is_lost() {
     };
     let mut usher = Process::start(&["serve"], &environment(&data));
     usher.ready().await;
-    let at = |usher: &Process, opening: &str| Doors::new(vec![usher.url()], usher.url(), opening);
+    let at = |usher: &Process, opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
     copied(&environment(&data), &data, &backup).await;
     let told = play(|opening| at(&usher, opening)).await;
     // The same command again copies the rest.

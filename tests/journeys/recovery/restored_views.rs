@@ -3,30 +3,17 @@
 use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, succeeds};
 use uuid::Uuid;
 
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process};
 use crate::support::roles::{PARTITIONS, Roles};
 use crate::support::servers::Deployment;
 
-async fn succeeds(place: &Deployment, words: &[&str]) {
-    let mut process = Process::start(words, &place.environment);
-    assert_eq!(process.ended().await, Some(0), "{}", process.log());
-}
-
-async fn until(what: &str, condition: impl AsyncFn() -> bool) {
-    let polling = async {
-        while !condition().await {
-            tokio::time::sleep(std::time::Duration::from_millis(50)).await;
-        }
-    };
-    tokio::time::timeout(std::time::Duration::from_mins(1), polling).await.expect(what);
-}
+const WAIT: Wait = Wait::up_to(std::time::Duration::from_mins(1));
 
 /// Sells a seat, and returns the `as_of`.
-async fn sell(doors: &Doors, seat: &str) -> String {
+async fn sell(doors: &ApiClient, seat: &str) -> String {
     let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
     visitor.join(doors).await;
     visitor.enter(doors).await;
@@ -34,9 +21,9 @@ async fn sell(doors: &Doors, seat: &str) -> String {
     visitor.book(doors, Uuid::new_v4(), hold).await.as_of()
 }
 
-async fn assert_sold(doors: &Doors, after: &str, expected: &[&str]) {
+async fn assert_sold(doors: &ApiClient, after: &str, expected: &[&str]) {
     let path = format!("/showings/evening/seats?after={after}");
-    until("the seat map", async || doors.query(&path, "").await.status == 200).await;
+    WAIT.until("the seat map", async || doors.query(&path, "").await.status == 200).await;
     doors.caught_up(after).await;
     let map = doors.query(&path, "").await.body;
     let booked = map["seats"].as_array().unwrap().iter().filter(|seat| seat["state"] == "booked");
@@ -53,17 +40,17 @@ async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_booking
     let doors = roles.doors("gala");
     doors.schedule(10, 5).await;
     sell(&doors, "S1").await;
-    succeeds(&place, &["log", "copy", "--from", "kafka", "--to", &backup]).await;
+    succeeds(&["log", "copy", "--from", "kafka", "--to", &backup], &place.environment).await;
     assert_sold(&doors, &sell(&doors, "S2").await, &["S1", "S2"]).await;
     roles.commands[0].kill();
     roles.projector.stop().await;
 
     place.tell(&[("USHER_KAFKA__TOPIC", format!("{}-restored", place.topic))]);
-    succeeds(&place, &["migrate"]).await;
-    succeeds(&place, &["log", "copy", "--from", &backup, "--to", "kafka"]).await;
+    succeeds(&["migrate"], &place.environment).await;
+    succeeds(&["log", "copy", "--from", &backup, "--to", "kafka"], &place.environment).await;
     let command = Process::start(&["command"], &place.environment);
     command.ready().await;
-    let doors = Doors::new(vec![command.url()], roles.query.url(), "gala");
+    let doors = ApiClient::new(vec![command.url()], roles.query.url(), "gala");
     sell(&doors, "S3").await;
     let last = sell(&doors, "S4").await;
 
@@ -74,7 +61,7 @@ async fn a_running_query_answers_503_during_the_rebuild_and_forgets_lost_booking
     let projector = Process::start(&["projector"], &place.environment);
     let view = format!("booking of partition {}", partition_of(&OpeningId::new("gala").unwrap(), PARTITIONS));
     for process in [&projector, &roles.query] {
-        until("the reason in /health/ready", async || {
+        WAIT.until("the reason in /health/ready", async || {
             let said = process.readiness().await.unwrap_or_default().to_string();
             said.contains("another log") && said.contains(&view)
         })

@@ -4,11 +4,11 @@ use std::time::{Duration, Instant};
 
 use usher_events::event::Event;
 use usher_events::time::Timestamp;
+use usher_testing::{Process, Stack, Visitor, succeeds};
 
-use crate::support::crowd::{Load, Visitor};
-use crate::support::process::Process;
+use crate::support::crowd::Load;
 use crate::support::roles::{PARTITIONS, Roles};
-use crate::support::servers::{Deployment, Stack};
+use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
 /// `docs/disaster-recovery.md` promises that no more than the last seconds are lost.
@@ -20,7 +20,7 @@ async fn a_second_region_goes_on_with_all_but_the_last_seconds_of_the_first() {
     let _permit = machine::alone().await;
     let regions = [Stack::up(1), Stack::up(1)];
     let [first, mut second] =
-        [Deployment::on(&regions[0].addresses).await, Deployment::on(&regions[1].addresses).await];
+        [Deployment::on(&regions[0].addresses()).await, Deployment::on(&regions[1].addresses()).await];
     second.tell(&[("USHER_KAFKA__TOPIC", first.topic.clone())]);
     second.topic.clone_from(&first.topic);
     let dir = tempfile::tempdir().unwrap();
@@ -47,8 +47,7 @@ async fn a_second_region_goes_on_with_all_but_the_last_seconds_of_the_first() {
     let acknowledged = load.cut_off().await;
     follow.kill();
 
-    let mut restore = Process::start(&["log", "copy", "--from", &copy, "--to", "kafka"], &log_of(&second));
-    assert_eq!(restore.ended().await, Some(0), "{}", restore.log());
+    succeeds(&["log", "copy", "--from", &copy, "--to", "kafka"], &log_of(&second)).await;
     let roles = Roles::start(&second, 2).await;
     let doors = roles.doors("premiere-2026");
     assert_eq!(Visitor::new().join(&doors).await.status, 201);

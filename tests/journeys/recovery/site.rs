@@ -5,9 +5,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, binary};
+
 use crate::setup::smoke::{Smoke, Target};
-use crate::support::crowd::Doors;
-use crate::support::process::{OPERATOR_KEY, Process, binary};
 use crate::support::servers::Deployment;
 
 /// The shell blocks under a heading, which must have exactly `N`.
@@ -31,8 +31,8 @@ impl Running {
         &self.processes[0]
     }
 
-    pub(super) fn doors(&self, opening: &str) -> Doors {
-        Doors::new(vec![self.command().url()], self.processes.last().unwrap().url(), opening)
+    pub(super) fn doors(&self, opening: &str) -> ApiClient {
+        ApiClient::new(vec![self.command().url()], self.processes.last().unwrap().url(), opening)
     }
 
     pub(super) async fn stop(mut self) {

@@ -14,15 +14,14 @@ mod staff;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, binary};
 use uuid::Uuid;
 
-use crate::support::crowd::{Doors, Visitor};
-use crate::support::process::{OPERATOR_KEY, Process, binary};
 use crate::support::roles::PARTITIONS;
 use crate::support::servers::Deployment;
 use crate::support::shop::Shop;
@@ -88,7 +87,7 @@ pub(crate) fn with_claims(dir: &Path) -> (String, String) {
 }
 
 /// An opening whose lobby is open until the year 2100.
-async fn schedule_far(doors: &Doors, join: &str) {
+async fn schedule_far(doors: &ApiClient, join: &str) {
     let seats = json!([{"seat_guid": "S0", "category": "All"}]);
     let body = json!({
         "title": "For years", "opens_at": "2100-01-01T20:00:00Z", "closes_at": "2100-01-02T20:00:00Z",
@@ -101,7 +100,7 @@ async fn schedule_far(doors: &Doors, join: &str) {
 }
 
 /// Somebody books and pays, somebody waits with a claim, and five are in a lobby.
-pub(crate) async fn play(at: impl Fn(&str) -> Doors) -> Told {
+pub(crate) async fn play(at: impl Fn(&str) -> ApiClient) -> Told {
     let (evening, claims, lobby) = (at("evening"), at("claims"), at("lobby"));
     evening.schedule(40, 10).await;
     let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
@@ -164,7 +163,7 @@ fn still_says(then: &Value, now: &Value) -> bool {
 
 /// All is as it was, and goes on: the place of a claim's person moves with them,
 /// the lobby is drawn with the key that was kept, and the shop is told.
-pub(crate) async fn goes_on(told: &Told, at: impl Fn(&str) -> Doors, shop: &Shop) {
+pub(crate) async fn goes_on(told: &Told, at: impl Fn(&str) -> ApiClient, shop: &Shop) {
     for (path, then) in &told.answers {
         let (opening, rest) = path.split_once('/').unwrap();
         let now = at(opening).query(&format!("/{rest}"), OPERATOR_KEY).await;
@@ -180,20 +179,16 @@ pub(crate) async fn goes_on(told: &Told, at: impl Fn(&str) -> Doors, shop: &Shop
     let soon = (jiff::Timestamp::now() + jiff::SignedDuration::from_secs(1)).to_string();
     let sooner = at("lobby").patch("", OPERATOR_KEY, json!({ "opens_at": soon })).await;
     assert_eq!(sooner.status, 200, "{sooner:?}");
-    let begun = Instant::now();
-    loop {
+    let drawn = async || {
         let mut numbers = Vec::new();
         for ticket in &told.lobby {
             numbers
                 .extend(at("lobby").query(&format!("/tickets/{ticket}"), "").await.body["number"].as_u64());
         }
         numbers.sort_unstable();
-        if numbers == [1, 2, 3, 4, 5] {
-            break;
-        }
-        assert!(begun.elapsed() < WITHIN, "the lobby is not drawn: {numbers:?}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+        if numbers == [1, 2, 3, 4, 5] { Ok(()) } else { Err(numbers) }
+    };
+    Wait::up_to(WITHIN).until("the draw", drawn).await;
     shop.took_all("evening", &told.waiting, WITHIN).await;
 }
 
@@ -227,7 +222,7 @@ async fn write_serve(folder: &Path, binary: &str) {
     shop.refuse();
     let mut usher = Process::start_other(binary, &["serve"], &serve_settings(&data, dir.path(), &shop));
     usher.ready().await;
-    let at = |opening: &str| Doors::new(vec![usher.url()], usher.url(), opening);
+    let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
     let staff = Some(staff::play(&at(staff::OPENING), || back_up(&["--to", &full])).await);
     let format_3 = Some(format_3::play(&at(format_3::OPENING)).await);
     write_told(folder, "serve.json", &Told { staff, format_3, ..play(at).await });
@@ -263,7 +258,7 @@ pub(crate) async fn check_serve(folder: &Path, data: &Path) {
     let usher = Process::start(&["serve"], &settings);
     usher.ready().await;
     let told = read_told(folder, "serve.json");
-    let at = |opening: &str| Doors::new(vec![usher.url()], usher.url(), opening);
+    let at = |opening: &str| ApiClient::new(vec![usher.url()], usher.url(), opening);
     goes_on(&told, at, &shop).await;
     if let Some(issued) = &told.format_3 {
         issued.check(&at(format_3::OPENING)).await;
@@ -299,7 +294,7 @@ async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
     };
     let start = async |binary: &str, place: &Deployment| {
         let mut migrate = Process::start_other(binary, &["migrate"], &place.environment);
-        assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
         let roles = ["command", "projector", "query"]
             .map(|role| Process::start_other(binary, &[role], &place.environment));
         for role in &roles {
@@ -311,7 +306,7 @@ async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
         let (place, shop) = place().await;
         shop.refuse();
         let mut roles = start(&binary, &place).await;
-        let at = |opening: &str| Doors::new(vec![roles[0].url()], roles[2].url(), opening);
+        let at = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
         let staff = Some(staff::play(&at(staff::OPENING), || ()).await);
         let format_3 = Some(format_3::play(&at(format_3::OPENING)).await);
         let told = Told { staff, format_3, ..play(at).await };
@@ -333,7 +328,7 @@ async fn the_topic_and_the_database_of_released_roles_open_whole_and_go_on() {
         );
         let roles = start(binary(), &place).await;
         let told = read_told(&folder, "roles.json");
-        let at = |opening: &str| Doors::new(vec![roles[0].url()], roles[2].url(), opening);
+        let at = |opening: &str| ApiClient::new(vec![roles[0].url()], roles[2].url(), opening);
         // Views in Redis are made anew.
         at("evening").caught_up(told.answers[0].1["as_of"].as_str().unwrap()).await;
         at("claims").caught_up(told.answers[3].1["as_of"].as_str().unwrap()).await;

@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::json;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, binary, succeeds, until};
 use uuid::Uuid;
 
 use crate::failures::outages::complains;
-use crate::support::crowd::{Doors, Load, Visitor};
+use crate::support::crowd::Load;
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process, binary, succeeds, until};
 use crate::support::roles::Roles;
 use crate::support::sale::{Sale, fill_lobbies, opening_per_partition, owners};
 use crate::support::servers::Deployment;
@@ -20,7 +20,7 @@ use crate::support::servers::Deployment;
 const GOES_ON_WITHIN: Duration = Duration::from_secs(60);
 
 /// Begins to pay for a hold, which a9d1706 does not know; the answer's status and problem.
-async fn pay(doors: &Doors) -> (u16, String) {
+async fn pay(doors: &ApiClient) -> (u16, String) {
     let (visitor, hold) = (Visitor::new(), Uuid::new_v4());
     visitor.join(doors).await;
     visitor.enter(doors).await;
@@ -54,20 +54,20 @@ async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_
     load.go_on(100, GOES_ON_WITHIN).await;
 
     for turn in ["the upgrade", "the same again after going back"] {
-        roles.commands[0].replace_by(binary()).await;
+        roles.commands[0].replace_with(binary()).await;
         roles.commands[0].ready().await;
         let said = complains(&roles.commands[0], "versions").await;
         assert!(said.contains("an older usher runs at 127.0.0.1"), "{said}");
         load.go_on(100, GOES_ON_WITHIN).await;
-        roles.commands[1].replace_by(binary()).await;
+        roles.commands[1].replace_with(binary()).await;
         for command in &roles.commands {
             command.ready().await;
         }
         load.go_on(100, GOES_ON_WITHIN).await;
-        println!("{turn}: {:?}", doors.seen());
+        println!("{turn}: {:?}", doors.stats());
         if turn == "the upgrade" {
             for command in &mut roles.commands {
-                command.replace_by(&old).await;
+                command.replace_with(&old).await;
                 command.ready().await;
                 load.go_on(100, GOES_ON_WITHIN).await;
             }
@@ -81,7 +81,7 @@ async fn commands_of_a9d1706_are_replaced_and_come_back_one_by_one_while_people_
     let acknowledged = load.stop().await;
     doors.query = roles.query.url();
     roles.check(&doors, &acknowledged).await;
-    println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.seen());
+    println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.stats());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -103,9 +103,7 @@ async fn what_a9d1706_cannot_read_is_refused_by_name_until_it_is_gone() {
         "{status} {problem}"
     );
     older.stop().await;
-    while pay(&doors).await.0 == 503 {
-        tokio::time::sleep(Duration::from_millis(200)).await;
-    }
+    Wait::DEFAULT.every_ms(200).until("the newer instance", async || pay(&doors).await.0 != 503).await;
     assert_eq!(pay(&doors).await.0, 201);
 }
 
@@ -127,7 +125,7 @@ async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people
         doors.caught_up(&Visitor::new().join(&doors).await.as_of()).await;
     };
     let replace = async |process: &mut Process, program: &str| {
-        process.replace_by(program).await;
+        process.replace_with(program).await;
         process.ready().await;
         sale_goes_on().await;
     };
@@ -148,7 +146,7 @@ async fn a_deployment_of_128acf0_is_upgraded_one_instance_at_a_time_while_people
     let acknowledged = load.stop().await;
     roles.check(&doors, &acknowledged).await;
     succeeds(&["audit", "check", "--log", "kafka"], &place.environment).await;
-    println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.seen());
+    println!("{} acknowledged, none lost: {:?}", acknowledged.len(), doors.stats());
 }
 
 /// With every partition on sale, old and new instances forward every kind of visitor command to each other.
@@ -165,14 +163,14 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
     sale.sell(2).await;
 
     succeeds(&["migrate"], &place.environment).await;
-    roles.projector.replace_by(binary()).await;
+    roles.projector.replace_with(binary()).await;
     roles.projector.ready().await;
     let (old_version, new_version) = ("0.3.0", env!("CARGO_PKG_VERSION"));
     let mut versions = [old_version; 2];
     for (program, version) in [(binary(), new_version), (&old, old_version), (binary(), new_version)] {
         for at in 0..2 {
             sale.route_to([&roles.commands[1 - at]]);
-            roles.commands[at].replace_by(program).await;
+            roles.commands[at].replace_with(program).await;
             roles.commands[at].ready().await;
             sale.route_to(&roles.commands);
             versions[at] = version;
@@ -188,7 +186,7 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
             sale.sell(3).await;
             for ((doors, visitor), owner) in lobbies.iter().zip(owners(&roles, &place).await) {
                 for instance in &roles.commands {
-                    let doors = Doors { commands: vec![instance.url()], ..doors.clone() };
+                    let doors = ApiClient { commands: vec![instance.url()], ..doors.clone() };
                     let path = format!("/tickets/{}/presence?quiet=true", visitor.ticket);
                     let response = doors.command(Method::POST, &path, &visitor.secret, None).await;
                     assert_eq!(response.body["state"], "lobby", "{versions:?}: {response:?}");
@@ -198,7 +196,7 @@ async fn a_deployment_of_3b93b69_is_upgraded_and_rolled_back_while_both_versions
             }
         }
     }
-    roles.query.replace_by(binary()).await;
+    roles.query.replace_with(binary()).await;
     roles.query.ready().await;
 
     let outcome = sale.end(&roles, &place).await;

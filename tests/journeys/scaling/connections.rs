@@ -1,21 +1,20 @@
 //! More who want a connection than there are files to open.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, until};
 
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process};
 
 /// How long anybody waits for anything.
 const PATIENCE: Duration = Duration::from_secs(120);
 
 /// `serve` with an opening, started with limits of open files.
-async fn limited(dir: &tempfile::TempDir, limits: &str) -> (Process, Doors) {
+async fn limited(dir: &tempfile::TempDir, limits: &str) -> (Process, ApiClient) {
     let settings = [
         ("USHER_DATA__DIR", dir.path().display().to_string()),
         ("USHER_LOG__PARTITIONS", "4".to_owned()),
@@ -23,9 +22,9 @@ async fn limited(dir: &tempfile::TempDir, limits: &str) -> (Process, Doors) {
     ];
     let settings = settings.map(|(name, value)| (name.to_owned(), value));
     let limits = format!("{limits} && exec \"$0\" \"$@\"");
-    let usher = Process::start_by(&["bash", "-c", &limits], &["serve"], &settings);
+    let usher = Process::start_via(&["bash", "-c", &limits], &["serve"], &settings);
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     let scheduled = doors.schedule(40, 10).await;
     doors.caught_up(&scheduled.as_of()).await;
     (usher, doors)
@@ -58,9 +57,9 @@ async fn live(usher: &Process) -> bool {
 }
 
 /// Asks for the health and joins, each over a connection of its own.
-async fn others_are_served(usher: &Process, doors: &Doors) {
+async fn others_are_served(usher: &Process, doors: &ApiClient) {
     assert!(live(usher).await);
-    let anew = Doors::new(doors.commands.clone(), doors.query.clone(), &doors.opening);
+    let anew = ApiClient::new(doors.commands.clone(), doors.query.clone(), &doors.opening);
     let ticket = format!("/tickets/{}", Visitor::new().ticket);
     let joined = anew.once(&usher.url(), Method::PUT, &ticket, "", Some(json!({}))).await;
     assert_eq!(joined.unwrap().status, 201);
@@ -68,11 +67,7 @@ async fn others_are_served(usher: &Process, doors: &Doors) {
 
 /// Waits until `usher` has logged so.
 async fn logged(usher: &Process, line: &str) {
-    let begun = Instant::now();
-    while !usher.log().contains(line) {
-        assert!(begun.elapsed() < PATIENCE, "never logged: {line}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    until(line, async || usher.log().contains(line)).await;
 }
 
 #[tokio::test]
@@ -119,11 +114,7 @@ async fn whom_the_limit_of_open_files_leaves_no_room_is_refused_at_once_and_othe
     let ended = tokio::time::timeout(Duration::from_secs(20), last.read_to_end(&mut Vec::new())).await;
     ended.expect("it is refused at once").unwrap();
     // Those before it had a moment to say something short.
-    let begun = Instant::now();
-    while !live(&usher).await {
-        assert!(begun.elapsed() < PATIENCE, "nobody is heard any more");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    until("the liveness check", async || live(&usher).await).await;
     others_are_served(&usher, &doors).await;
     let said: Value = usher.readiness().await.unwrap();
     assert!(said["parts"]["connections"].as_str().unwrap().contains("open file limit"), "{said}");

@@ -7,13 +7,12 @@ use futures::future::join_all;
 use rdkafka::ClientConfig;
 use rdkafka::consumer::{BaseConsumer, Consumer};
 use reqwest::Method;
+use usher_testing::{OPERATOR_KEY, Process, Stack, Visitor, until};
 
-use crate::support::crowd::Visitor;
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process, until};
 use crate::support::roles::Roles;
 use crate::support::sale::{Sale, fill_lobbies, owners};
-use crate::support::servers::{Deployment, Stack};
+use crate::support::servers::Deployment;
 
 const LONGEST_WAIT: Duration = Duration::from_secs(2);
 /// Longer than the group takes to give a new member its partitions.
@@ -78,7 +77,7 @@ async fn a_replaying_instance_takes_no_partition_and_delays_neither_sales_nor_ne
 async fn an_instance_that_the_group_refuses_is_not_ready_and_names_the_setting() {
     let _permit = machine::beside_others().await;
     let stock_broker = Stack::with_kafka("group.min.session.timeout.ms=6000\n", "");
-    let mut place = Deployment::on(&stock_broker.addresses).await;
+    let mut place = Deployment::on(&stock_broker.addresses()).await;
     let _roles = Roles::start(&place, 1).await;
     place.tell(&[("USHER_KAFKA__SESSION_TIMEOUT_MS", "1500".to_owned())]);
     let refused = Process::start(&["command"], &place.environment);

@@ -1,27 +1,14 @@
 //! Several projectors divide the partitions, and take over from each other.
 
 use std::collections::BTreeSet;
-use std::time::{Duration, Instant};
 
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, until};
 
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process};
 use crate::support::roles::{PARTITIONS, Roles};
 use crate::support::servers::Deployment;
-
-const PATIENCE: Duration = Duration::from_secs(120);
-
-/// Polls until `condition` holds.
-pub(crate) async fn eventually(what: &str, condition: impl AsyncFn() -> bool) {
-    let begun = Instant::now();
-    while !condition().await {
-        assert!(begun.elapsed() < PATIENCE, "timed out waiting until {what}");
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
-}
 
 /// The sum of a metric's series; none if it has none.
 async fn metric(process: &Process, name: &str) -> Option<u32> {
@@ -32,7 +19,7 @@ async fn metric(process: &Process, name: &str) -> Option<u32> {
 
 /// Waits until the projectors have these numbers of partitions, in ascending order.
 pub(crate) async fn divided(projectors: &[&Process], expected: &[u32]) {
-    eventually(&format!("the partitions are divided as {expected:?}"), async || {
+    until(&format!("the partitions are divided as {expected:?}"), async || {
         let mut counts = Vec::new();
         for projector in projectors {
             counts.extend(metric(projector, "usher_projector_partitions").await);
@@ -44,7 +31,7 @@ pub(crate) async fn divided(projectors: &[&Process], expected: &[u32]) {
 }
 
 /// Schedules one opening in each partition.
-async fn openings(roles: &Roles) -> Vec<Doors> {
+async fn openings(roles: &Roles) -> Vec<ApiClient> {
     let mut openings = Vec::new();
     for partition in 0..PARTITIONS {
         let mut names = (0..1_000).map(|n| format!("opening-{n}"));
@@ -57,10 +44,10 @@ async fn openings(roles: &Roles) -> Vec<Doors> {
 }
 
 /// A new join reaches every view of each opening, and `/views` says so.
-async fn joins_are_projected(openings: &[Doors]) {
+async fn joins_are_projected(openings: &[ApiClient]) {
     for doors in openings {
         let as_of = Visitor::new().join(doors).await.as_of();
-        eventually(&format!("all views have {as_of}"), async || {
+        until(&format!("all views have {as_of}"), async || {
             let lag = doors.query("/views", OPERATOR_KEY).await;
             lag.as_of() == as_of
                 && lag.body["views"].as_object().unwrap().values().all(|view| view["behind"] == 0)
@@ -93,7 +80,7 @@ async fn projectors_divide_the_partitions_and_take_over_from_one_that_hangs_or_d
     divided(&[&roles.projector, &other], &[2, 2]).await;
     joins_are_projected(&openings).await;
     for projector in [&roles.projector, &other] {
-        eventually("no lag is reported", async || metric(projector, "usher_projection_lag").await == Some(0))
+        until("no lag is reported", async || metric(projector, "usher_projection_lag").await == Some(0))
             .await;
     }
 
@@ -127,13 +114,13 @@ async fn a_projector_that_cannot_write_to_its_store_gives_up_its_partitions() {
     let roles = Roles::start(&place, 1).await;
     let url = format!("{}?application_name=unlucky", place.told("USHER_POSTGRES__URL"));
     place.tell(&[("USHER_POSTGRES__URL", url)]);
-    way.silent_at(Some("unlucky"));
+    way.stall_on(Some("unlucky"));
     let cut_off = Process::start(&["projector"], &place.environment);
-    eventually("it leaves the group", async || cut_off.log().contains("a projection is stalled")).await;
+    until("it leaves the group", async || cut_off.log().contains("a projection is stalled")).await;
     joins_are_projected(&openings(&roles).await).await;
 
-    way.silent_at(None);
-    way.end_the_silent();
+    way.stall_on(None);
+    way.close_stalled();
     divided(&[&roles.projector, &cut_off], &[2, 2]).await;
 }
 
@@ -157,7 +144,7 @@ async fn a_projector_needs_under_fifty_threads_and_ten_connections() {
     place.tell(&[("USHER_LOG__PARTITIONS", "16".to_owned()), ("TOKIO_WORKER_THREADS", "4".to_owned())]);
     let roles = Roles::start(&place, 1).await;
     joins_are_projected(&openings(&roles).await).await;
-    eventually("it is within its budget", async || {
+    until("it is within its budget", async || {
         let threads = std::fs::read_dir(format!("/proc/{}/task", roles.projector.id())).unwrap().count();
         threads < 50 && (1..10).contains(&connections(&roles.projector, &place.brokers).len())
     })

@@ -6,10 +6,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures::future::join_all;
+use usher_testing::{ApiClient, Process, Visitor, until};
 
-use crate::support::crowd::{Doors, Load, Visitor};
+use crate::support::crowd::Load;
 use crate::support::machine;
-use crate::support::process::Process;
 use crate::support::proxy::Proxy;
 use crate::support::roles::Roles;
 use crate::support::servers::Deployment;
@@ -48,13 +48,11 @@ async fn answered(process: &Process) -> u64 {
 async fn replace(process: &mut Process, is_asked: bool) {
     process.stop_and_restart().await;
     process.ready().await;
-    while is_asked && answered(process).await == 0 {
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    until("a request from the proxy", async || !is_asked || answered(process).await > 0).await;
 }
 
 /// Somebody who waits, and asks for their place again and again.
-async fn look_on(doors: Doors, stop: Arc<AtomicBool>) {
+async fn look_on(doors: ApiClient, stop: Arc<AtomicBool>) {
     let visitor = Visitor::new();
     let joined = visitor.join(&doors).await;
     let path = format!("/tickets/{}", visitor.ticket);
@@ -79,7 +77,7 @@ async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place
     query.ready().await;
     let commands: Vec<&Process> = roles.commands.iter().collect();
     let proxy = Proxy::start(&caddyfile(&commands, &[&roles.query, &query])).await;
-    let doors = Doors::new(vec![proxy.url()], proxy.url(), "journey");
+    let doors = ApiClient::new(vec![proxy.url()], proxy.url(), "journey");
     doors.schedule(3_000, 200).await;
 
     let (load, stop) = (Load::start(&doors, 8, 3_000), Arc::new(AtomicBool::new(false)));
@@ -99,17 +97,17 @@ async fn a_rolling_restart_of_all_roles_fails_no_request_and_loses_nobodys_place
         looked.unwrap();
     }
     let acknowledged = load.stop().await;
-    let seen = doors.seen();
+    let seen = doors.stats();
     roles.check(&doors, &acknowledged).await;
-    let failed: Vec<_> = seen.answers.keys().filter(|status| **status >= 500 && **status != 503).collect();
+    let failed: Vec<_> = seen.by_status.keys().filter(|status| **status >= 500 && **status != 503).collect();
     assert!(failed.is_empty() && seen.unanswered == 0, "{seen:?}");
     // Not even the load balancer found nobody to ask.
-    assert!(seen.later.keys().all(|problem| problem.starts_with("urn:usher:problem:")), "{seen:?}");
+    assert!(seen.unavailable.keys().all(|problem| problem.starts_with("urn:usher:problem:")), "{seen:?}");
     println!(
         "6 processes were replaced: {} requests, {:?} told to come again, the longest took {:.1?}; {} acknowledged, \
          none lost",
-        seen.answers.values().sum::<u64>(),
-        seen.later,
+        seen.by_status.values().sum::<u64>(),
+        seen.unavailable,
         seen.longest,
         acknowledged.len()
     );

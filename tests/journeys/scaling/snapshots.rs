@@ -3,11 +3,9 @@
 use reqwest::Method;
 use serde_json::json;
 use tempfile::TempDir;
+use usher_testing::{ApiClient, LONG_LOBBY_S, Process, Visitor, until};
 
-use crate::scaling::projectors::eventually;
-use crate::support::crowd::{Doors, LONG_LOBBY_S, Visitor};
 use crate::support::machine;
-use crate::support::process::Process;
 use crate::support::roles::PARTITIONS;
 use crate::support::servers::Deployment;
 
@@ -27,12 +25,12 @@ fn start(deployment: &Deployment, subcommand: &str) -> (Process, TempDir) {
 
 async fn succeeds(deployment: &Deployment, subcommand: &str) -> String {
     let (mut process, _disk) = start(deployment, subcommand);
-    assert_eq!(process.ended().await, Some(0), "{}", process.log());
+    assert_eq!(process.exited().await, Some(0), "{}", process.log());
     process.log()
 }
 
-fn client(command: &Process) -> Doors {
-    Doors::new(vec![command.url()], String::new(), "journey")
+fn client(command: &Process) -> ApiClient {
+    ApiClient::new(vec![command.url()], String::new(), "journey")
 }
 
 /// Runs a sale with one visitor before its snapshots are built, and one after.
@@ -76,7 +74,7 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
     let mut deployment = Deployment::new().await;
     let visitors = sale_with_snapshots(&deployment).await;
     let postgres = deployment.detour("USHER_POSTGRES__URL");
-    postgres.silent_at(Some("usher_snapshots.chunks"));
+    postgres.stall_on(Some("usher_snapshots.chunks"));
 
     let [(mut stopped, _disk), (command, _other_disk)] = ["command"; 2].map(|role| start(&deployment, role));
     let is_downloading = async || {
@@ -85,7 +83,7 @@ async fn while_postgres_hangs_an_instance_stays_responsive_and_then_replays_the_
             .await
             .is_some_and(|readiness| readiness.to_string().contains("downloading snapshots"))
     };
-    eventually("it downloads", is_downloading).await;
+    until("it downloads", is_downloading).await;
     assert!(reqwest::get(format!("{}/health/live", stopped.url())).await.unwrap().status().is_success());
     let path = format!("/tickets/{}", visitors[0].ticket);
     let refused =
@@ -106,12 +104,12 @@ async fn without_postgres_an_instance_replays_the_log_and_building_snapshots_fai
     let mut deployment = Deployment::new().await;
     let visitors = sale_with_snapshots(&deployment).await;
     let postgres = deployment.detour("USHER_POSTGRES__URL");
-    postgres.silent_at(Some("user"));
+    postgres.stall_on(Some("user"));
 
     let [(mut builder, _disk), (command, _other_disk)] =
         ["snapshot", "command"].map(|it| start(&deployment, it));
     assert_knows(&command, &visitors).await;
     assert!(command.log().contains("ignoring the shared snapshots"));
-    assert_eq!(builder.ended().await, Some(1));
+    assert_eq!(builder.exited().await, Some(1));
     assert!(builder.log().contains("check `postgres.url`"));
 }

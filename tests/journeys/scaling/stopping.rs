@@ -3,10 +3,9 @@
 use std::time::Duration;
 
 use reqwest::StatusCode;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait};
 
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process};
 
 /// Two of these within it are one.
 const ONE_REQUEST: Duration = Duration::from_secs(1);
@@ -26,9 +25,9 @@ async fn served_on(dir: &tempfile::TempDir, delay_s: &str) -> Process {
 
 /// Waits until it says that it stops.
 async fn is_leaving(usher: &Process) {
-    while usher.readiness().await.expect("it still answers")["parts"]["serving"] != "stopping" {
-        tokio::time::sleep(Duration::from_millis(10)).await;
-    }
+    let stopping =
+        async || usher.readiness().await.expect("it still answers")["parts"]["serving"] == "stopping";
+    Wait::DEFAULT.every_ms(10).until("the shutdown to begin", stopping).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -36,7 +35,7 @@ async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
     let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let mut usher = served_on(&dir, "600").await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "late");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "late");
     doors.schedule(40, 10).await;
     // As `timeout` and whoever signals a process group do.
     usher.signal("TERM");
@@ -47,10 +46,10 @@ async fn who_still_comes_after_a_sigterm_is_served_and_two_at_once_are_one() {
     assert_eq!(answer.headers()["connection"], "close", "the next request goes elsewhere");
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     tokio::time::sleep(ONE_REQUEST).await;
-    assert!(usher.runs(), "{}", usher.log());
+    assert!(usher.is_running(), "{}", usher.log());
     // Somebody is impatient.
     usher.signal("TERM");
-    assert_eq!(usher.ended().await, Some(143), "{}", usher.log());
+    assert_eq!(usher.exited().await, Some(143), "{}", usher.log());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -60,7 +59,7 @@ async fn the_end_comes_by_itself_and_at_once_after_ctrl_c() {
         let dir = tempfile::tempdir().unwrap();
         let mut usher = served_on(&dir, delay_s).await;
         usher.signal(signal);
-        assert_eq!(usher.ended().await, Some(0), "{}", usher.log());
+        assert_eq!(usher.exited().await, Some(0), "{}", usher.log());
     }
 }
 
@@ -71,8 +70,9 @@ async fn a_process_whose_log_lines_go_nowhere_serves_and_ends_all_the_same() {
     let settings =
         [("USHER_DATA__DIR", dir.path().to_str().unwrap()), ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY)];
     let settings = settings.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    let mut usher = Process::start_by(&["sh", "-c", r#"exec "$@" 2>/dev/full"#, "sh"], &["serve"], &settings);
+    let mut usher =
+        Process::start_via(&["sh", "-c", r#"exec "$@" 2>/dev/full"#, "sh"], &["serve"], &settings);
     usher.ready().await;
     usher.signal("TERM");
-    assert_eq!(usher.ended().await, Some(0));
+    assert_eq!(usher.exited().await, Some(0));
 }

@@ -7,11 +7,10 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use reqwest::Method;
 use serde_json::{Value, json};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait};
 use uuid::Uuid;
 
-use crate::support::crowd::{Answer, Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process};
 
 /// How long a new key may take to be taken.
 const WITHIN: Duration = Duration::from_secs(120);
@@ -28,19 +27,6 @@ fn put(directory: &Path, name: &str, content: &str) {
 fn ring(ids: &[&str]) -> String {
     let secret = |id: &str| BASE64_URL_SAFE_NO_PAD.encode(id.repeat(32));
     json!(ids.iter().map(|id| json!({"id": id, "secret": secret(id)})).collect::<Vec<_>>()).to_string()
-}
-
-/// Asks until the status is `wanted`.
-async fn until(wanted: u16, ask: impl AsyncFn() -> Answer) -> Answer {
-    let begun = Instant::now();
-    loop {
-        let answer = ask().await;
-        if answer.status == wanted {
-            return answer;
-        }
-        assert!(begun.elapsed() < WITHIN, "not {wanted}: {answer:?}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
 }
 
 /// Whose key signed a pass.
@@ -64,7 +50,7 @@ async fn a_key_is_replaced_while_usher_runs_and_the_old_one_is_good_as_long_as_i
     ];
     let usher = Process::start(&["serve"], &settings.map(|(name, value)| (name.to_owned(), value)));
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     doors.schedule(10, 10).await;
     let visitor = Visitor::new();
     visitor.join(&doors).await;
@@ -82,6 +68,10 @@ async fn a_key_is_replaced_while_usher_runs_and_the_old_one_is_good_as_long_as_i
 
     put(secrets.path(), "operator", NEW_OPERATOR_KEY);
     let policy = json!({"max_seats": 3});
-    until(200, async || doors.patch("/policy", NEW_OPERATOR_KEY, policy.clone()).await).await;
+    let accepted = async || {
+        let answer = doors.patch("/policy", NEW_OPERATOR_KEY, policy.clone()).await;
+        if answer.status == 200 { Ok(()) } else { Err(answer) }
+    };
+    Wait::up_to(WITHIN).until("the new key to be accepted", accepted).await;
     assert_eq!(doors.patch("/policy", OPERATOR_KEY, policy.clone()).await.status, 401);
 }

@@ -10,14 +10,12 @@ use usher_events::ids::{SeatId, ShowingId};
 use usher_events::time::Timestamp;
 use usher_log::kafka::MIN_MESSAGE_BYTES;
 use usher_opening::MAX_MEMBERS;
+use usher_testing::{ApiClient, ApiResponse, OPERATOR_KEY, Process, Stack, Visitor, free_port, until};
 
 use crate::failures::outages::{complains, says};
-use crate::scaling::projectors::{divided, eventually};
-use crate::support::crowd::{Answer, Doors, Visitor};
-use crate::support::own_redis::free_port;
-use crate::support::process::{OPERATOR_KEY, Process};
+use crate::scaling::projectors::divided;
 use crate::support::roles::{PARTITIONS, Roles};
-use crate::support::servers::{Deployment, Stack};
+use crate::support::servers::Deployment;
 use crate::support::{log, machine};
 
 /// One row of the table in docs/servers.md.
@@ -62,7 +60,7 @@ async fn deny_by_default() -> (Stack, Deployment) {
          org.apache.kafka.common.security.plain.PlainLoginModule required user_usher=\"a-password\";\n"
     );
     let stack = Stack::with_kafka(&settings, "");
-    let mut place = Deployment::on(&stack.addresses).await;
+    let mut place = Deployment::on(&stack.addresses()).await;
     place.environment.retain(|(name, _)| !name.starts_with("USHER_KAFKA__"));
     place.tell(&[
         ("USHER_KAFKA__BROKERS", format!("127.0.0.1:{port}")),
@@ -76,7 +74,7 @@ async fn deny_by_default() -> (Stack, Deployment) {
 /// Runs a subcommand to its end; returns its output.
 async fn run(place: &Deployment, words: &[&str], code: i32) -> String {
     let mut process = Process::start(words, &place.environment);
-    assert_eq!(process.ended().await, Some(code), "{}", process.log());
+    assert_eq!(process.exited().await, Some(code), "{}", process.log());
     process.log()
 }
 
@@ -84,7 +82,7 @@ fn assert_nothing_denied(output: &str) {
     assert!(!output.to_lowercase().contains("authori"), "{output}");
 }
 
-async fn a_join_is_projected(doors: &Doors) {
+async fn a_join_is_projected(doors: &ApiClient) {
     doors.caught_up(&Visitor::new().join(doors).await.as_of()).await;
 }
 
@@ -106,7 +104,7 @@ async fn the_documented_acls_suffice_and_older_ones_keep_working() {
     roles.doors("gala").schedule_in(1_000, 4, 1).await;
     a_join_is_projected(&roles.doors("gala")).await;
     let remedy = "allow Read on groups with the prefix `usher-owners-projectors-`";
-    eventually("the remedy is logged", async || roles.projector.log().contains(remedy)).await;
+    until("the remedy is logged", async || roles.projector.log().contains(remedy)).await;
     roles.commands[0].stop().await;
 
     new.iter().for_each(|acl| acl.grant(&stack));
@@ -147,7 +145,7 @@ fn limited_to_8_mib(dir: &Path) -> Stack {
 }
 
 /// Adds a plan of a little over 16 KB a row.
-async fn add_plan(doors: &Doors, name: &str, rows: usize) -> Answer {
+async fn add_plan(doors: &ApiClient, name: &str, rows: usize) -> ApiResponse {
     let seat = |n: usize| json!({"seat_guid": format!("{n:05}{}", "🎫".repeat(185)), "category": "All"});
     let row = |row: usize| json!({"seats": (row * 21..(row + 1) * 21).map(seat).collect::<Vec<_>>()});
     let rows: Vec<Value> = (0..rows).map(row).collect();
@@ -160,7 +158,7 @@ async fn a_plan_over_the_topics_limit_gets_413_and_changes_nothing() {
     let _permit = machine::beside_others().await;
     let dir = tempfile::tempdir().unwrap();
     let stack = limited_to_8_mib(dir.path());
-    let place = Deployment::on(&stack.addresses).await;
+    let place = Deployment::on(&stack.addresses()).await;
     let roles = Roles::start(&place, 1).await;
     let doors = roles.doors("gala");
     doors.schedule_in(1_000, 4, 1).await;

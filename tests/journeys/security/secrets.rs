@@ -1,51 +1,37 @@
 //! Secrets that are renewed while people join: each server's password is
 //! changed first, and a moment later what AWS Secrets Manager has of it.
 
-use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 use sqlx::{AssertSqlSafe, Executor};
+use usher_testing::{ApiClient, Process, RedisServer, Stack, Wait, free_port, stack_command};
 
 use crate::security::tls::{BROKERS, Brokers};
-use crate::support::crowd::{Doors, Load};
+use crate::support::crowd::Load;
 use crate::support::machine;
-use crate::support::own_redis::OwnRedis;
-use crate::support::own_redis::free_port;
-use crate::support::process::Process;
 use crate::support::roles::Roles;
-use crate::support::servers::{Deployment, Stack};
+use crate::support::servers::Deployment;
 
 /// How long anything may take.
 const WITHIN: Duration = Duration::from_secs(60);
 
 /// Secrets Manager, as moto plays it on this machine.
 struct Aws {
-    process: Child,
-    port: u16,
+    process: Process,
 }
 
 impl Aws {
     async fn start(port: u16) -> Self {
-        let stack = std::env::var("USHER_STACK")
-            .unwrap_or_else(|_| concat!(env!("CARGO_MANIFEST_DIR"), "/compose/stack").to_owned());
-        let process = Command::new(stack)
-            .args(["moto", &port.to_string()])
-            .stdin(Stdio::null())
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .spawn()
-            .expect("the stack's script runs");
-        let aws = Self { process, port };
-        let begun = Instant::now();
-        while reqwest::get(format!("http://127.0.0.1:{port}/moto-api/")).await.is_err() {
-            // The first time it is downloaded, while others load the machine.
-            assert!(begun.elapsed() < 10 * WITHIN, "moto does not serve");
-            tokio::time::sleep(Duration::from_millis(100)).await;
-        }
-        aws
+        let mut command = stack_command();
+        command.args(["moto", &port.to_string()]);
+        let process = Process::spawn(command, port);
+        let serves = async || reqwest::get(format!("{}/moto-api/", process.url())).await.is_ok();
+        // The first time it is downloaded, while others load the machine.
+        Wait::up_to(10 * WITHIN).every_ms(100).until("moto to start", serves).await;
+        Self { process }
     }
 
     async fn call(&self, act: &str, what: Value) {
@@ -53,7 +39,7 @@ impl Aws {
         let account = "AWS4-HMAC-SHA256 Credential=test/20260101/eu-central-1/secretsmanager/aws4_request, \
                        SignedHeaders=host, Signature=none";
         let answer = reqwest::Client::new()
-            .post(format!("http://127.0.0.1:{}/", self.port))
+            .post(self.process.url())
             .header("Authorization", account)
             .header("X-Amz-Target", format!("secretsmanager.{act}"))
             .header("Content-Type", "application/x-amz-json-1.1")
@@ -79,22 +65,15 @@ impl Aws {
             ("AWS_ACCESS_KEY_ID", "made-up".to_owned()),
             ("AWS_SECRET_ACCESS_KEY", "made-up".to_owned()),
             ("AWS_REGION", "eu-central-1".to_owned()),
-            ("AWS_ENDPOINT_URL", format!("http://127.0.0.1:{}", self.port)),
+            ("AWS_ENDPOINT_URL", self.process.url()),
         ]
-    }
-}
-
-impl Drop for Aws {
-    fn drop(&mut self) {
-        drop(self.process.kill());
-        drop(self.process.wait());
     }
 }
 
 /// Three servers that want passwords.
 struct Servers<'a> {
     brokers: &'a Brokers,
-    redis: OwnRedis,
+    redis: RedisServer,
     database: sqlx::PgPool,
     postgres: Stack,
 }
@@ -102,9 +81,9 @@ struct Servers<'a> {
 impl<'a> Servers<'a> {
     async fn up(brokers: &'a Brokers) -> Self {
         let postgres = Stack::postgres();
-        let database = sqlx::PgPool::connect(&postgres.addresses[2]).await.unwrap();
+        let database = sqlx::PgPool::connect(&postgres.addresses()[2]).await.unwrap();
         database.execute("CREATE ROLE app SUPERUSER LOGIN").await.unwrap();
-        Self { brokers, redis: OwnRedis::start(), database, postgres }
+        Self { brokers, redis: RedisServer::start(), database, postgres }
     }
 
     /// Kafka: who is connected has to log in again within three seconds.
@@ -119,8 +98,8 @@ impl<'a> Servers<'a> {
     /// Redis: who is connected is thrown out.
     fn change_redis(&self, password: &str) {
         let password = format!(">{password}");
-        self.redis.tell(&["ACL", "SETUSER", "usher", "reset", "on", &password, "~*", "&*", "+@all"]);
-        self.redis.tell(&["CLIENT", "KILL", "USER", "usher"]);
+        self.redis.execute(&["ACL", "SETUSER", "usher", "reset", "on", &password, "~*", "&*", "+@all"]);
+        self.redis.execute(&["CLIENT", "KILL", "USER", "usher"]);
     }
 
     /// Postgres: who is connected and does nothing just now is thrown out.
@@ -141,7 +120,7 @@ struct Watcher {
 }
 
 impl Watcher {
-    fn start(doors: &Doors) -> Self {
+    fn start(doors: &ApiClient) -> Self {
         let (stop, counts) =
             (Arc::new(AtomicBool::new(false)), [(); 2].map(|()| Arc::new(AtomicU32::new(0))));
         let (doors, stopped, [asked, failed]) = (doors.clone(), Arc::clone(&stop), counts.clone());
@@ -180,8 +159,8 @@ async fn passwords_are_renewed_while_people_join_and_nobody_is_lost() {
     servers.change_postgres("postgres-0").await;
     aws.create("usher/servers", &secret(0)).await;
 
-    let mut addresses = servers.postgres.addresses.clone();
-    addresses[0].clone_from(&brokers.stack.addresses[0]);
+    let mut addresses = servers.postgres.addresses();
+    addresses[0].clone_from(&brokers.stack.addresses()[0]);
     let mut place = Deployment::on(&addresses).await;
     let part = |key: &str| format!("{{aws_secret = \"usher/servers\", key = \"{key}\"}}");
     place.tell(&aws.account());
@@ -244,14 +223,11 @@ async fn without_secrets_manager_the_known_secret_serves_on_and_no_role_starts()
     let usher = Process::start(&["serve"], &told);
     usher.ready().await;
     drop(aws);
-    let begun = Instant::now();
-    while !usher.log().contains("keeping the cached value") {
-        assert!(begun.elapsed() < WITHIN, "{}", usher.log());
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
+    let logged = async || usher.log().contains("keeping the cached value");
+    Wait::up_to(WITHIN).every_ms(100).until("the failed refresh", logged).await;
     usher.ready().await;
     let mut other = Process::start(&["query"], &told);
-    assert_eq!(other.ended().await, Some(1));
+    assert_eq!(other.exited().await, Some(1));
     assert!(
         other.log().contains("a secret cannot be fetched: the secret `usher/operator`"),
         "{}",

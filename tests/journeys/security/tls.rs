@@ -2,19 +2,17 @@
 //! has.
 
 use std::fs;
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 use std::time::{Duration, Instant};
 
 use sha2::{Digest, Sha256};
 use sqlx::{AssertSqlSafe, Executor, Row};
+use usher_testing::{ApiClient, Process, Stack, Visitor, Wait, free_port};
 
 use crate::support::authority::{Authority, CLIENT, Provider, give};
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::own_redis::free_port;
-use crate::support::process::Process;
 use crate::support::roles::{Roles, whole_journey};
-use crate::support::servers::{Deployment, Shared, Stack};
+use crate::support::servers::{Deployment, Shared};
 
 /// How long a fault may take to be told.
 const TOLD_WITHIN: Duration = Duration::from_secs(120);
@@ -120,19 +118,19 @@ impl Brokers {
 
 /// A place whose roles are told `settings` too.
 async fn told(stack: &Stack, settings: &Settings) -> Deployment {
-    let mut place = Deployment::on(&stack.addresses).await;
+    let mut place = Deployment::on(&stack.addresses()).await;
     place.tell(settings);
     place
 }
 
 /// Starts a command instance that logs in with `settings`, and has it acknowledge a join.
-async fn joined_by(brokers: &Brokers, settings: &Settings) -> (Process, Doors) {
+async fn joined_by(brokers: &Brokers, settings: &Settings) -> (Process, ApiClient) {
     let place = told(&brokers.stack, settings).await;
     let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_eq!(migrate.ended().await, Some(0), "{settings:?}: {}", migrate.log());
+    assert_eq!(migrate.exited().await, Some(0), "{settings:?}: {}", migrate.log());
     let command = Process::start(&["command"], &place.environment);
     command.ready().await;
-    let doors = Doors::new(vec![command.url()], command.url(), "journey");
+    let doors = ApiClient::new(vec![command.url()], command.url(), "journey");
     doors.schedule(4, 4).await;
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
     (command, doors)
@@ -166,7 +164,8 @@ async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
         let changes = changes.iter().map(|(name, value)| (*name, (*value).to_owned()));
         settings.iter().cloned().chain(changes).collect::<Settings>()
     };
-    let plain = brokers.stack.addresses[0].as_str();
+    let [plain, ..] = brokers.stack.addresses();
+    let plain = plain.as_str();
     let without_certificate = &[("USHER_KAFKA__CERTIFICATE_FILE", ""), ("USHER_KAFKA__KEY_FILE", "")];
     for (settings, said) in [
         (vec![tls[0].clone()], "set `kafka.security = \"tls\"`"),
@@ -186,43 +185,27 @@ async fn brokers_that_want_something_else_are_told_of_in_plain_words() {
         let place = told(&brokers.stack, &settings).await;
         let command = Process::start(&["command"], &place.environment);
         let begun = Instant::now();
-        loop {
+        let reported = async || {
             let why = command.readiness().await.map(|said| said["parts"]["kafka"].to_string());
-            if why.as_ref().is_some_and(|why| why.replace('\\', "").contains(said)) {
-                println!("{:.1?}: {}", begun.elapsed(), why.unwrap());
-                break;
-            }
-            assert!(begun.elapsed() < TOLD_WITHIN, "not {said:?}, but {why:?}: {}", command.log());
-            tokio::time::sleep(Duration::from_millis(100)).await;
-        }
+            why.clone().filter(|why| why.replace('\\', "").contains(said)).ok_or(why)
+        };
+        let why = Wait::up_to(TOLD_WITHIN).every_ms(100).until(said, reported).await;
+        println!("{:.1?}: {why}", begun.elapsed());
         assert!(!command.log().contains("wrong\""), "a password is never told: {}", command.log());
     }
 }
 
 /// A Redis that speaks TLS with those who have a certificate and a password.
-struct SecuredRedis(Child);
-
-impl SecuredRedis {
-    fn start(authority: &Authority, port: u16) -> Self {
-        let password = Sha256::digest(PASSWORD).iter().map(|byte| format!("{byte:02x}")).collect::<String>();
-        let child = Command::new("redis-server")
-            .args(["--bind", "127.0.0.1", "--port", "0", "--save", "", "--tls-port", &port.to_string()])
-            .args(["--tls-cert-file", &authority.file("redis.pem"), "--tls-key-file"])
-            .args([&authority.file("redis.key"), "--tls-ca-cert-file", &authority.file("authority.pem")])
-            .args(["--tls-auth-clients", "yes", "--user", "default", "off"])
-            .args(["--user", "usher", "on", &format!("#{password}"), "~journey-*", "&journey-*", "+@all"])
-            .stdout(Stdio::null())
-            .spawn()
-            .expect("`compose/stack install` has installed Redis");
-        Self(child)
-    }
-}
-
-impl Drop for SecuredRedis {
-    fn drop(&mut self) {
-        drop(self.0.kill());
-        drop(self.0.wait());
-    }
+fn secured_redis(authority: &Authority, port: u16) -> Process {
+    let password = Sha256::digest(PASSWORD).iter().map(|byte| format!("{byte:02x}")).collect::<String>();
+    let mut command = Command::new("redis-server");
+    command
+        .args(["--bind", "127.0.0.1", "--port", "0", "--save", "", "--tls-port", &port.to_string()])
+        .args(["--tls-cert-file", &authority.file("redis.pem"), "--tls-key-file"])
+        .args([&authority.file("redis.key"), "--tls-ca-cert-file", &authority.file("authority.pem")])
+        .args(["--tls-auth-clients", "yes", "--user", "default", "off"])
+        .args(["--user", "usher", "on", &format!("#{password}"), "~journey-*", "&journey-*", "+@all"]);
+    Process::spawn(command, port)
 }
 
 /// Has Postgres speak TLS, and only so with the role `usher_secured`, who needs
@@ -265,9 +248,9 @@ async fn a_visit_goes_from_the_lobby_to_the_booking_over_servers_that_all_speak_
         authority.sign(server, &["localhost", "127.0.0.1"]);
     }
     let postgres = Stack::postgres();
-    secure_postgres(&postgres.addresses[2], authority).await;
+    secure_postgres(&postgres.addresses()[2], authority).await;
     let port = free_port();
-    let _redis = SecuredRedis::start(authority, port);
+    let _redis = secured_redis(authority, port);
     let mut place = told(&postgres, &brokers.ways()[4]).await;
     let (_, database) = place.told("USHER_POSTGRES__URL").split_once('@').unwrap();
     let (certificate, key) = (authority.file("usher.pem"), authority.file("usher.key"));

@@ -2,21 +2,17 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::time::{Duration, Instant};
 
 use reqwest::Method;
 use serde_json::{Value, json};
 use usher_log::embedded::{Appended, EmbeddedLog, Frames};
+use usher_testing::{ApiClient, Process, Visitor, binary, until};
 use uuid::Uuid;
 
 use crate::selling::embedded::environment;
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{Process, binary};
 use crate::support::roles::Roles;
 use crate::support::servers::Deployment;
-
-const PATIENCE: Duration = Duration::from_secs(120);
 
 /// `usher audit`, as anyone runs it: its exit code, and what it said.
 async fn audit(log: &Path, words: &str) -> (i32, String) {
@@ -31,7 +27,7 @@ async fn audit(log: &Path, words: &str) -> (i32, String) {
 }
 
 /// Two buy a seat each, and a third one is let in and finds none.
-async fn evening(doors: &Doors) -> [Visitor; 3] {
+async fn evening(doors: &ApiClient) -> [Visitor; 3] {
     doors.schedule(2, 10).await;
     let visitors = [(); 3].map(|()| Visitor::new());
     for visitor in &visitors {
@@ -54,7 +50,7 @@ async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "audited");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "audited");
     let [_, second, third] = evening(&doors).await;
 
     let (code, said) = audit(dir.path(), &format!("check --opening audited --views {}", usher.url())).await;
@@ -90,7 +86,7 @@ async fn an_evening_is_judged_and_explained_while_usher_goes_on() {
 }
 
 /// The receipt of a visitor's place, as their page keeps it.
-async fn receipt(doors: &Doors, visitor: &Visitor) -> String {
+async fn receipt(doors: &ApiClient, visitor: &Visitor) -> String {
     let path = format!("/tickets/{}/receipt", visitor.ticket);
     let answer = doors.command(Method::POST, &path, &visitor.secret, Some(json!({}))).await;
     assert_eq!(answer.status, 200, "{answer:?}");
@@ -103,20 +99,16 @@ async fn receipts_and_checkpoints_show_whether_the_log_is_still_the_same() {
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "audited");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "audited");
     let [first, ..] = evening(&doors).await;
     let published = dir.path().join("published");
     let log = dir.path().display().to_string();
     let folder = published.display().to_string();
     let watch = ["audit", "watch", "--log", &log, "--publish", &folder, "--every", "1"];
     let mut watching = Process::start(&watch, &environment(&dir));
-    let begun = Instant::now();
-    while !published.join("checkpoint").exists() {
-        assert!(begun.elapsed() < PATIENCE, "{}", watching.log());
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    until("a checkpoint", async || published.join("checkpoint").exists()).await;
     watching.signal("TERM");
-    assert_eq!(watching.ended().await, Some(0), "{}", watching.log());
+    assert_eq!(watching.exited().await, Some(0), "{}", watching.log());
     let kept = dir.path().join("receipts.txt");
     std::fs::write(&kept, format!("{}\n", receipt(&doors, &first).await)).unwrap();
     usher.stop().await;
@@ -159,11 +151,7 @@ async fn a_projector_leaves_tables_for_analysts_and_staff_and_visitors_read_what
     place.tell(&[("USHER_EXPORT__DIR", tables.path().display().to_string())]);
     let mut exporting = Process::start(&["projector"], &place.environment);
     let holds = tables.path().join("audited/holds_v2.parquet");
-    let begun = Instant::now();
-    while !(holds.exists() && tables.path().join("exported.json").exists()) {
-        assert!(begun.elapsed() < PATIENCE, "{}", exporting.log());
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    until("the export", async || holds.exists() && tables.path().join("exported.json").exists()).await;
     exporting.stop().await;
     roles.projector.stop().await;
 }
@@ -190,7 +178,7 @@ async fn whoever_watches_is_told_at_once_that_a_rule_was_broken() {
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "audited");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "audited");
     let log = dir.path().join("log.usher");
     let mut honest =
         Process::start(&["audit", "watch", "--log", &log.display().to_string()], &environment(&dir));
@@ -201,26 +189,23 @@ async fn whoever_watches_is_told_at_once_that_a_rule_was_broken() {
     rewritten(&log, &false_log);
     let watch = ["audit", "watch", "--log", &false_log.display().to_string()];
     let mut watching = Process::start(&watch, &environment(&dir));
-    let begun = Instant::now();
     let broken = |metrics: &str, rule: &str| {
         let line = format!("usher_rules_broken_total{{rule=\"{rule}\"}} ");
         metrics.lines().find_map(|it| it.strip_prefix(&line)?.parse::<u64>().ok())
     };
     let metrics = |url: String| async move { reqwest::get(format!("{url}/metrics")).await?.text().await };
-    loop {
+    until("both violations", async || {
         let said = metrics(watching.url()).await.unwrap_or_default();
-        if broken(&said, "seats") == Some(1) && broken(&said, "unchanged") == Some(1) {
-            break;
-        }
-        assert!(begun.elapsed() < PATIENCE, "{said}\n{}", watching.log());
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+        let counted = broken(&said, "seats") == Some(1) && broken(&said, "unchanged") == Some(1);
+        counted.then_some(()).ok_or(said)
+    })
+    .await;
     assert!(watching.log().contains("A RULE WAS BROKEN"), "{}", watching.log());
     let said = metrics(honest.url()).await.unwrap();
     assert_eq!(broken(&said, "seats"), Some(0), "an honest log breaks none: {said}");
     for (watching, code) in [(&mut watching, 1), (&mut honest, 0)] {
         watching.signal("TERM");
-        assert_eq!(watching.ended().await, Some(code), "{}", watching.log());
+        assert_eq!(watching.exited().await, Some(code), "{}", watching.log());
     }
     let (code, said) = audit(&false_log, "check").await;
     assert!(code == 1 && said.starts_with("A RULE WAS BROKEN"), "{said}");

@@ -7,10 +7,9 @@ use reqwest::Method;
 use serde_json::Value;
 use usher_events::draw::drawn_order;
 use usher_events::ids::Ticket;
+use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, Wait, binary};
 
-use crate::support::crowd::{Doors, LONG_LOBBY_S, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process, binary};
 
 const VISITORS: usize = 40;
 
@@ -37,7 +36,7 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "drawn");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "drawn");
     doors.schedule_in(LONG_LOBBY_S, 20, 5).await;
     let visitors: Vec<Visitor> = (0..VISITORS).map(|_| Visitor::new()).collect();
     for visitor in &visitors {
@@ -53,9 +52,8 @@ async fn a_draw_recomputes_from_what_is_published_and_a_changed_one_does_not() {
 
     // Whoever is first in line may enter as soon as it is drawn.
     let late = Visitor::new();
-    while doors.query("/draw", "").await.body["order_root"].is_null() {
-        tokio::time::sleep(std::time::Duration::from_millis(20)).await;
-    }
+    let drawn = async || !doors.query("/draw", "").await.body["order_root"].is_null();
+    Wait::DEFAULT.every_ms(20).until("the draw", drawn).await;
     let joined = late.join(&doors).await;
     assert_eq!(joined.body["number"], VISITORS, "behind the whole lobby");
     doors.caught_up(&joined.as_of()).await;

@@ -10,10 +10,10 @@ use serde_json::{Value, json};
 use usher_events::ids::OpeningId;
 use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor};
 use uuid::Uuid;
 
-use crate::support::crowd::{Doors, Load, Visitor};
-use crate::support::process::{OPERATOR_KEY, Process};
+use crate::support::crowd::Load;
 use crate::support::{log, machine};
 
 /// One process with its log in `dir`.
@@ -32,9 +32,9 @@ async fn from_the_lobby_to_the_booking_in_one_process() {
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve", "--sample"], &environment(&dir));
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     crate::support::roles::whole_journey(&doors).await;
-    let sample = Doors { opening: "concert".to_owned(), ..doors.clone() };
+    let sample = ApiClient { opening: "concert".to_owned(), ..doors.clone() };
     assert_eq!(sample.query("", "").await.body["seats"]["free"], 974);
     usher.stop().await;
     assert!(usher.log().contains("stopped: every acknowledged command is in the log"), "{}", usher.log());
@@ -46,7 +46,7 @@ async fn nothing_acknowledged_is_lost_when_the_process_is_killed_ten_times() {
     let dir = tempfile::tempdir().unwrap();
     let mut usher = Process::start(&["serve"], &environment(&dir));
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     doors.schedule(2_000, 200).await;
     let load = Load::start(&doors, 16, 2_000);
     for _ in 0..10 {
@@ -121,10 +121,10 @@ async fn a_directory_serves_one_process_and_the_second_says_so() {
     let first = Process::start(&["serve"], &environment(&dir));
     first.ready().await;
     let mut second = Process::start(&["serve"], &environment(&dir));
-    assert_eq!(second.ended().await, Some(1));
+    assert_eq!(second.exited().await, Some(1));
     let said = second.log();
     assert!(said.contains("another process has") && said.lines().count() == 1, "{said}");
-    let doors = Doors::new(vec![first.url()], first.url(), "journey");
+    let doors = ApiClient::new(vec![first.url()], first.url(), "journey");
     let hold = format!("/holds/{}", Uuid::new_v4());
     let unknown = doors.once(&first.url(), Method::PUT, &hold, &Visitor::new().secret, None).await.unwrap();
     assert_eq!(unknown.status, 422, "the first one still answers: {unknown:?}");
@@ -146,7 +146,7 @@ async fn configured_later() -> (tempfile::TempDir, Vec<(String, String)>) {
     let mut environment = environment(&dir);
     let mut usher = Process::start(&["serve"], &environment);
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_off())).await.status, 201);
     usher.stop().await;
     let keys = format!("[{{id = \"a\", secret = \"{}\"}}]", "k".repeat(40));
@@ -161,7 +161,7 @@ async fn draw_keys_that_are_configured_after_a_first_run_leave_its_openings_thei
     let usher = Process::start(&["serve"], &environment);
     usher.ready().await;
     assert!(usher.readiness().await.unwrap()["parts"]["writer"].is_null());
-    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
 }
 
@@ -177,10 +177,10 @@ async fn a_partition_that_cannot_be_owned_is_named_and_closes_no_others() {
     let expected = format!("partition {}: draw key `local` does not match", partition("journey"));
     assert!(named.contains(&expected), "{named}");
     let other = (0..).map(|n| format!("other-{n}")).find(|name| partition(name) != partition("journey"));
-    let doors = Doors::new(vec![usher.url()], usher.url(), &other.unwrap());
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), &other.unwrap());
     assert_eq!(doors.command(Method::PUT, "", OPERATOR_KEY, Some(far_off())).await.status, 201);
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
-    let stuck = Doors { opening: "journey".to_owned(), ..doors };
+    let stuck = ApiClient { opening: "journey".to_owned(), ..doors };
     assert_eq!(stuck.query("", "").await.body["state"], "scheduled", "its views are there");
 }
 
@@ -190,7 +190,7 @@ async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on(
     let dir = tempfile::tempdir().unwrap();
     // No file may grow beyond this, in KiB: the log's fails as on a full disk.
     let limited = ["bash", "-c", "trap '' XFSZ; ulimit -f 4096; exec \"$0\" \"$@\""];
-    let mut usher = Process::start_by(&limited, &["serve"], &environment(&dir));
+    let mut usher = Process::start_via(&limited, &["serve"], &environment(&dir));
     usher.ready().await;
     let mut body = far_off();
     body["title"] = "x".repeat(2_000).into();
@@ -198,13 +198,13 @@ async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on(
     body["plans"] = json!({"hall": {"name": "Hall", "zones": [{"rows": [{"seats": seats}]}]}});
     let mut kept = Vec::new();
     for n in 0..200 {
-        let doors = Doors::new(vec![usher.url()], usher.url(), &format!("journey-{n}"));
+        let doors = ApiClient::new(vec![usher.url()], usher.url(), &format!("journey-{n}"));
         match doors.once(&usher.url(), Method::PUT, "", OPERATOR_KEY, Some(body.clone())).await {
             Some(answer) if answer.status == 201 => kept.push(doors.opening),
             _ => break,
         }
     }
-    assert_eq!(usher.ended().await, Some(1), "{}", usher.log());
+    assert_eq!(usher.exited().await, Some(1), "{}", usher.log());
     let log = usher.log();
     let errors: Vec<&str> = log.lines().filter(|line| line.contains("ERROR")).collect();
     assert!(matches!(errors[..], [one] if one.contains("the log's storage failed")), "{log}");
@@ -212,7 +212,7 @@ async fn a_process_whose_disk_is_full_says_so_once_and_ends_and_another_goes_on(
     let again = Process::start(&["serve"], &environment(&dir));
     again.ready().await;
     for opening in kept {
-        let doors = Doors::new(vec![again.url()], again.url(), &opening);
+        let doors = ApiClient::new(vec![again.url()], again.url(), &opening);
         assert_eq!(doors.query("", "").await.status, 200, "{opening} was acknowledged");
     }
 }
@@ -228,7 +228,7 @@ async fn who_books_a_swapped_hold_without_naming_its_seats_is_warned_of() {
     settings.push(("USHER_AUTH__MERCHANT_KEY".to_owned(), merchant.to_owned()));
     let usher = Process::start(&["serve"], &settings);
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     doors.schedule(40, 10).await;
     let shop = json!({ "payment": "merchant", "booking_names_seats": false });
     assert_eq!(doors.patch("/policy", OPERATOR_KEY, shop).await.status, 200);

@@ -4,22 +4,19 @@
 mod figures;
 mod history;
 
-use std::time::{Duration, Instant};
-
 use serde_json::Value;
+use usher_testing::{OPERATOR_KEY, Process, succeeds, until};
 use uuid::Uuid;
 
 use self::figures::Sources;
 use self::history::History;
 use crate::selling::embedded::environment;
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process};
 use crate::support::roles::Roles;
 use crate::support::servers::Deployment;
 use crate::support::shop::Shop;
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
-const PATIENCE: Duration = Duration::from_secs(120);
 const TABLES: [&str; 9] = [
     "sales_v1",
     "holds_v2",
@@ -65,23 +62,6 @@ impl Api {
     }
 }
 
-async fn until<T>(what: &str, mut found: impl AsyncFnMut() -> Option<T>) -> T {
-    let begun = Instant::now();
-    loop {
-        if let Some(found) = found().await {
-            return found;
-        }
-        assert!(begun.elapsed() < PATIENCE, "gave up on {what}");
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
-}
-
-/// Runs a subcommand that reads the log.
-async fn run(words: &[&str], environment: &[(String, String)]) {
-    let mut process = Process::start(words, environment);
-    assert_eq!(process.ended().await, Some(0), "{}", process.log());
-}
-
 async fn sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
     let pool = sqlx::PgPool::connect(url).await.unwrap();
     let (partition, position) = as_of.split_once('.').unwrap();
@@ -89,9 +69,10 @@ async fn sql_views(url: &str, opening: &str, as_of: &str) -> Vec<Vec<Value>> {
         "SELECT count(*) = 3 FROM places
          WHERE projection IN ('analytics', 'seat_events', 'outcomes') AND partition = {partition} AND position >= {position}"
     );
-    let is_there =
-        async || sqlx::query_scalar(sqlx::AssertSqlSafe(caught_up.clone())).fetch_one(&pool).await.unwrap();
-    until("the SQL views", async || bool::then_some(is_there().await, ())).await;
+    let is_there = async || {
+        sqlx::query_scalar::<_, bool>(sqlx::AssertSqlSafe(caught_up.clone())).fetch_one(&pool).await.unwrap()
+    };
+    until("the SQL views", is_there).await;
     let mut tables = Vec::new();
     for table in TABLES {
         let query = format!("SELECT to_jsonb(rows) FROM analytics.{table} AS rows WHERE opening = $1");
@@ -121,9 +102,13 @@ async fn all_agree(
     for history in futures::future::join_all(histories).await {
         let (api, dir) = (&history.api, tempfile::tempdir().unwrap());
         let (report, out) = (dir.path().join("report.json"), dir.path().to_str().unwrap());
-        run(&["audit", "report", "--opening", &api.opening, "--json", report.to_str().unwrap()], environment)
+        succeeds(
+            &["audit", "report", "--opening", &api.opening, "--json", report.to_str().unwrap()],
+            environment,
+        )
+        .await;
+        succeeds(&["export", "--opening", &api.opening, "--format", "jsonl", "--out", out], environment)
             .await;
-        run(&["export", "--opening", &api.opening, "--format", "jsonl", "--out", out], environment).await;
         let table = |name| {
             let text = std::fs::read_to_string(dir.path().join(format!("{name}.jsonl"))).unwrap();
             text.lines().map(|line| serde_json::from_str(line).unwrap()).collect()

@@ -2,15 +2,14 @@
 //! is killed in the middle.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::Value;
 use usher_events::event::Event;
 use usher_events::ids::SeatId;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Wait, binary};
 
 use crate::setup::readme::{lines_of, run};
-use crate::support::crowd::Doors;
-use crate::support::process::{OPERATOR_KEY, Process, binary};
 use crate::support::roles::{PARTITIONS, Roles};
 use crate::support::servers::Deployment;
 use crate::support::{log, machine};
@@ -88,7 +87,7 @@ async fn played_with_the_owner_killed(
     let killed = when_so_many_were_inside(&roles.doors(OPENING), &mut rehearsal, killed_at).await;
     let owner = roles.owner(OPENING).await;
     roles.commands[owner].kill();
-    let ended = rehearsal.ended_within(PATIENCE).await;
+    let ended = rehearsal.exited_within(PATIENCE).await;
     let written = dir.path().join("rehearsal.json").exists().then(|| outcome(&report(&dir)));
     let written = written.as_deref().unwrap_or("no report was written");
     let meaning = "exit code (1: a rule was broken, 2: the rehearsal failed, 3: no verdict, none: killed)";
@@ -146,16 +145,12 @@ fn seats_by_the_log(events: &[Event]) -> BTreeMap<String, &'static str> {
 }
 
 /// Waits until nobody is inside any more, and no hold is live.
-async fn everything_ran_out(doors: &Doors) -> Value {
-    let begun = Instant::now();
-    loop {
+async fn everything_ran_out(doors: &ApiClient) -> Value {
+    let released = async || {
         let status = doors.query("", "").await.body;
-        if status["inside"] == 0 && status["seats"]["held"] == 0 {
-            return status;
-        }
-        assert!(begun.elapsed() < PATIENCE, "a slot or a seat is lost: {status:#}");
-        tokio::time::sleep(Duration::from_millis(200)).await;
-    }
+        if status["inside"] == 0 && status["seats"]["held"] == 0 { Ok(status) } else { Err(status) }
+    };
+    Wait::up_to(PATIENCE).every_ms(200).until("all visits and holds to end", released).await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -228,25 +223,21 @@ async fn without_a_log_to_read_there_is_no_verdict_and_without_a_key_no_rehearsa
         ["--visitors", "20", "--over", "4", "--visit", "1", "--no-show", "0", "--no-pay", "0", "--away", "0"];
     let arguments = [&["rehearse", "--url", &url][..], &small[..]].concat();
     let mut played = Process::start(&arguments, &[key]);
-    assert_eq!(played.ended().await, Some(3), "{}", played.log());
+    assert_eq!(played.exited().await, Some(3), "{}", played.log());
     assert!(played.log().contains("Verdict: NOT GIVEN, as the log cannot be reached"), "{}", played.log());
     let mut refused = Process::start(&arguments, &[]);
-    assert_eq!(refused.ended().await, Some(2));
+    assert_eq!(refused.exited().await, Some(2));
     assert!(refused.log().contains("USHER_AUTH__OPERATOR_KEY"), "{}", refused.log());
 }
 
 /// Waits until so many visitors have been inside; how many have.
-async fn when_so_many_were_inside(doors: &Doors, rehearsal: &mut Process, many: u64) -> u64 {
-    let begun = Instant::now();
-    loop {
+async fn when_so_many_were_inside(doors: &ApiClient, rehearsal: &mut Process, many: u64) -> u64 {
+    let check = async || {
         let status = doors.query("", "").await.body;
         let count = |what: &str| status[what].as_u64().unwrap_or(0);
         let entered = count("inside") + count("done") + count("left");
-        if entered >= many {
-            return entered;
-        }
-        assert!(begun.elapsed() < PATIENCE, "nobody enters: {status:#} {}", rehearsal.log());
-        assert!(rehearsal.runs(), "it ended too early: {}", rehearsal.log());
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+        assert!(entered >= many || rehearsal.is_running(), "it ended too early: {}", rehearsal.log());
+        if entered >= many { Ok(entered) } else { Err(status) }
+    };
+    Wait::up_to(PATIENCE).until("visitors to enter", check).await
 }

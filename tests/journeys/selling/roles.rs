@@ -2,26 +2,23 @@
 
 use std::time::{Duration, Instant};
 
+use usher_testing::{ApiClient, Process, Visitor, until};
+
 use crate::setup::operator::answers_operators;
-use crate::support::crowd::{Doors, Load, Visitor};
+use crate::support::crowd::Load;
 use crate::support::machine;
-use crate::support::process::Process;
-use crate::support::roles::{PATIENCE, Roles, whole_journey};
+use crate::support::roles::{Roles, whole_journey};
 use crate::support::servers::Deployment;
 
 /// Of the two visitors of each journey both entered, and one booked.
 async fn analysts_see_the_funnel(place: &Deployment) {
     let pool = sqlx::PgPool::connect(place.told("USHER_POSTGRES__URL")).await.unwrap();
-    let begun = Instant::now();
     let funnel = "SELECT joined, admitted, entered, held, booked FROM analytics.funnel_v1 ORDER BY opening";
-    loop {
+    until("the funnel", async || {
         let rows: Vec<(i64, i64, i64, i64, i64)> = sqlx::query_as(funnel).fetch_all(&pool).await.unwrap();
-        if rows == [(2, 2, 2, 1, 1); 4] {
-            break;
-        }
-        assert!(begun.elapsed() < PATIENCE, "the funnel says {rows:?}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+        if rows == [(2, 2, 2, 1, 1); 4] { Ok(()) } else { Err(rows) }
+    })
+    .await;
     pool.close().await;
 }
 
@@ -30,7 +27,7 @@ async fn queries_need_the_logs_number_of_partitions(place: &Deployment) {
     let mut environment = place.environment.clone();
     environment.push(("USHER_LOG__PARTITIONS".to_owned(), "5".to_owned()));
     let mut query = Process::start(&["query"], &environment);
-    assert_eq!(query.ended().await, Some(1), "{}", query.log());
+    assert_eq!(query.exited().await, Some(1), "{}", query.log());
     let said = "built from a log with 4 partitions, but 5 are configured";
     assert!(query.log().contains(said), "{}", query.log());
 }
@@ -95,7 +92,7 @@ async fn nothing_acknowledged_is_lost_when_the_owner_is_killed_ten_times() {
         if !stays_down {
             roles.commands[owner].start_again();
         }
-        let survivor = Doors { commands: vec![roles.commands[1 - owner].url()], ..doors.clone() };
+        let survivor = ApiClient { commands: vec![roles.commands[1 - owner].url()], ..doors.clone() };
         let joined = Visitor::new().join(&survivor).await;
         assert_eq!(joined.status, 201);
         gaps.push(killed.elapsed());
@@ -126,7 +123,7 @@ async fn a_zombie_acknowledges_nothing_that_is_not_in_the_log() {
     let owner = roles.owner("journey").await;
     roles.commands[owner].signal("STOP");
     let stopped = Instant::now();
-    let survivor = Doors { commands: vec![roles.commands[1 - owner].url()], ..doors.clone() };
+    let survivor = ApiClient { commands: vec![roles.commands[1 - owner].url()], ..doors.clone() };
     let joined = Visitor::new().join(&survivor).await;
     assert_eq!(joined.status, 201);
     // The owner is still paused, so the survivor has taken over.

@@ -1,14 +1,13 @@
 //! When the queue suddenly speeds up, free slots are offered at once and in order, also across a restart.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::{StreamExt, stream};
 use reqwest::Method;
 use serde_json::{Value, json};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait, succeeds};
 
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process, succeeds};
 
 const CAPACITY: u32 = 200;
 const FANS: usize = 600;
@@ -19,7 +18,7 @@ const CONNECTIONS: usize = 32;
 const TURN_WITHIN: Duration = Duration::from_secs(30);
 
 /// Returns the visitors in the order of their numbers.
-async fn join(doors: &Doors, count: usize) -> Vec<Visitor> {
+async fn join(doors: &ApiClient, count: usize) -> Vec<Visitor> {
     let join = async |visitor: Visitor| (visitor.join(doors).await.body["number"].as_u64().unwrap(), visitor);
     let joins = stream::repeat_with(Visitor::new).take(count).map(join);
     let mut joined: Vec<_> = joins.buffer_unordered(CONNECTIONS).collect().await;
@@ -28,7 +27,7 @@ async fn join(doors: &Doors, count: usize) -> Vec<Visitor> {
 }
 
 /// As the pages of release 0.3.0 send it.
-async fn heartbeat(doors: &Doors, fan: &Visitor) -> Value {
+async fn heartbeat(doors: &ApiClient, fan: &Visitor) -> Value {
     let path = format!("/tickets/{}/presence?quiet=true", fan.ticket);
     let response = doors.command(Method::POST, &path, &fan.secret, None).await;
     assert_eq!(response.status, 200, "{response:?}");
@@ -44,7 +43,7 @@ async fn after_a_script_is_removed_and_usher_restarts_every_fan_gets_a_turn_at_o
             .map(|(name, value)| (name.to_owned(), value.to_owned()));
     let mut usher = Process::start(&["serve"], &settings);
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "gala");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "gala");
     doors.schedule_in(0, 1, CAPACITY).await;
     let policy = doors.patch("/policy", OPERATOR_KEY, json!({"max_per_source": 10_000})).await;
     assert_eq!(policy.status, 200, "{policy:?}");
@@ -67,11 +66,8 @@ async fn after_a_script_is_removed_and_usher_restarts_every_fan_gets_a_turn_at_o
     usher.ready().await;
 
     for wave in fans.chunks(CAPACITY as usize) {
-        let freed = Instant::now();
-        while heartbeat(&doors, wave.last().unwrap()).await["state"] != "admitted" {
-            assert!(freed.elapsed() < TURN_WITHIN, "free slots are not offered");
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
+        let admitted = async || heartbeat(&doors, wave.last().unwrap()).await["state"] == "admitted";
+        Wait::up_to(TURN_WITHIN).until("free slots to be offered", admitted).await;
         let visit = async |fan: &Visitor| {
             for (method, status) in [(Method::PUT, 201), (Method::DELETE, 200)] {
                 let response =

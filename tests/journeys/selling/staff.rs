@@ -1,21 +1,17 @@
 //! What staff do beside the commands of an opening: keys, files, rehearsals, vitals.
 
-use std::time::{Duration, Instant};
-
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Visitor, Wait};
 use uuid::Uuid;
 
 use crate::selling::embedded::environment;
-use crate::support::crowd::{Doors, Visitor};
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process};
 use crate::support::roles::Roles;
 use crate::support::servers::Deployment;
 use crate::support::shop::Shop;
 
-const PATIENCE: Duration = Duration::from_secs(120);
 const NONE: &Value = &Value::Null;
 
 /// Sends a `route` like `GET keys`.
@@ -35,15 +31,11 @@ async fn expect(status: u16, to: &Process, key: &str, route: &str, body: &Value)
 }
 
 async fn until(to: &Process, key: &str, route: &str, is_so: impl Fn(&Value) -> bool) -> Value {
-    let begun = Instant::now();
-    loop {
+    let check = async || {
         let answer = send(to, key, route, NONE).await.json().await.unwrap();
-        if is_so(&answer) {
-            return answer;
-        }
-        assert!(begun.elapsed() < PATIENCE, "{route}: {answer}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+        if is_so(&answer) { Ok(answer) } else { Err(answer) }
+    };
+    Wait::DEFAULT.until(route, check).await
 }
 
 async fn key_of(role: &str, at: &Process) -> String {
@@ -113,7 +105,7 @@ async fn a_key_acts_under_its_name_until_it_is_withdrawn_and_no_backup_brings_it
     let _permit = machine::beside_others().await;
     let (dir, copy) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let usher = serve(&dir).await;
-    Doors::new(vec![usher.url()], usher.url(), "journey").schedule_in(600, 4, 4).await;
+    ApiClient::new(vec![usher.url()], usher.url(), "journey").schedule_in(600, 4, 4).await;
     let (till, chief) = (key_of("box-office", &usher).await, key_of("operator", &usher).await);
     let block = json!({"block": ["S1"], "reason": "a camera"});
     expect(200, &usher, &till, "PATCH openings/journey/showings/evening/seats", &block).await;
@@ -124,7 +116,7 @@ async fn a_key_acts_under_its_name_until_it_is_withdrawn_and_no_backup_brings_it
     }
     let [from, to] = [&dir, &copy].map(|dir| dir.path().to_str().unwrap());
     let mut copying = Process::start(&["log", "copy", "--from", from, "--to", to], &environment(&dir));
-    assert_eq!(copying.ended().await, Some(0));
+    assert_eq!(copying.exited().await, Some(0));
     for usher in [usher, serve(&copy).await] {
         for key in [&till, OPERATOR_KEY] {
             expect(401, &usher, key, "GET console", NONE).await;
@@ -185,7 +177,7 @@ async fn files_from_windows_become_settings_and_a_plan_that_an_opening_takes() {
     files["decimal"] = fault["readings"][0]["decimal"].clone();
     let plan = &expect(200, &usher, OPERATOR_KEY, "POST plan-checks", &files).await["plan"];
     assert_eq!(plan["details"]["category_prices"]["R석"], json!({"amount": 27_000, "currency": "KRW"}));
-    Doors::new(vec![usher.url()], usher.url(), "journey").schedule_in(600, 4, 4).await;
+    ApiClient::new(vec![usher.url()], usher.url(), "journey").schedule_in(600, 4, 4).await;
     expect(201, &usher, OPERATOR_KEY, "PUT openings/journey/plans/dropped", plan).await;
 }
 
@@ -206,11 +198,8 @@ async fn drafts_are_rehearsed_one_at_a_time_and_leave_nothing_behind() {
         told += &String::from_utf8_lossy(&long.chunk().await.unwrap().expect("played visitors book"));
     }
     drop(long);
-    let begun = Instant::now();
-    while send(&usher, OPERATOR_KEY, "POST rehearsals", &json!({"opening": {}})).await.status() == 409 {
-        assert!(begun.elapsed() < PATIENCE, "it goes on without whoever asked for it");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    let start = async || send(&usher, OPERATOR_KEY, "POST rehearsals", &json!({"opening": {}})).await;
+    Wait::DEFAULT.until("the abandoned rehearsal to end", async || start().await.status() != 409).await;
 
     let end_of = async |title| -> Value {
         let lines =

@@ -4,9 +4,9 @@
 use std::time::Duration;
 
 use serde_json::Value;
+use usher_testing::{ApiClient, LONG_LOBBY_S, Visitor};
 use uuid::Uuid;
 
-use crate::support::crowd::{Doors, LONG_LOBBY_S, Visitor};
 use crate::support::machine;
 use crate::support::roles::Roles;
 use crate::support::servers::Deployment;
@@ -24,11 +24,11 @@ struct Listener {
 
 impl Listener {
     /// One who asks for what a page needs.
-    async fn new(doors: &Doors, seen: Option<&str>) -> Self {
+    async fn new(doors: &ApiClient, seen: Option<&str>) -> Self {
         Self::with(doors, "showing=evening&compact=true", seen).await
     }
 
-    async fn with(doors: &Doors, asked: &str, seen: Option<&str>) -> Self {
+    async fn with(doors: &ApiClient, asked: &str, seen: Option<&str>) -> Self {
         let url = format!("{}/v1/openings/{}/updates?{asked}", doors.query, doors.opening);
         let mut request = reqwest::Client::new().get(url);
         if let Some(seen) = seen {

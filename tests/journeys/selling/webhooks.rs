@@ -2,13 +2,13 @@
 //! is killed and whatever the shop answers.
 
 use std::sync::atomic::Ordering;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::json;
 use usher_log::embedded::EmbeddedLog;
+use usher_testing::{ApiClient, OPERATOR_KEY, Process, Wait};
 
-use crate::support::crowd::{Doors, Load};
-use crate::support::process::{OPERATOR_KEY, Process};
+use crate::support::crowd::Load;
 use crate::support::roles::Roles;
 use crate::support::servers::Deployment;
 use crate::support::shop::{Shop, expected};
@@ -36,7 +36,7 @@ async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
     environment.push(shop.setting());
     let mut usher = Process::start(&["serve"], &environment);
     usher.ready().await;
-    let doors = Doors::new(vec![usher.url()], usher.url(), "journey");
+    let doors = ApiClient::new(vec![usher.url()], usher.url(), "journey");
     doors.schedule(2_000, 200).await;
     let load = Load::start(&doors, 8, 2_000);
     for answer in [500, 200, 503] {
@@ -48,17 +48,13 @@ async fn a_shop_is_told_everything_in_order_by_a_process_that_is_killed() {
     load.stop().await;
     shop.answer.store(200, Ordering::Relaxed);
     // All that was told is in the log: it is told when it can be read there.
-    let begun = Instant::now();
     let url = format!("{}/v1/openings/journey/webhooks", usher.url());
-    loop {
+    let delivered = async || {
         let (status, lines) = operator(reqwest::Method::GET, &url, OPERATOR_KEY).await;
         assert_eq!((status, &lines["receivers"][0]["dead_count"]), (200, &json!(0)));
-        if lines["receivers"][0]["waiting"] == 0 {
-            break;
-        }
-        assert!(begun.elapsed() < ALL_WITHIN, "{lines}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+        if lines["receivers"][0]["waiting"] == 0 { Ok(()) } else { Err(lines) }
+    };
+    Wait::up_to(ALL_WITHIN).until("an empty outbox", delivered).await;
     usher.stop().await;
     let reopened = EmbeddedLog::open(&dir.path().join("log.usher"), 4).unwrap();
     let events = log::valid_events(&log::read_all(&reopened, 4).await);
@@ -99,16 +95,13 @@ async fn an_operator_sees_a_dead_letter_and_has_it_sent_again() {
     shop.answer.store(400, Ordering::Relaxed);
     crate::support::roles::whole_journey(&roles.doors("journey")).await;
     let url = format!("{}/v1/openings/journey/webhooks", roles.projector.url());
-    let begun = Instant::now();
-    let dead = loop {
+    let dead = async || {
         let (status, lines) = operator(reqwest::Method::GET, &url, OPERATOR_KEY).await;
         assert_eq!(status, 200, "{lines}");
-        if lines["receivers"][0]["dead_count"] == 2 {
-            break lines["receivers"][0]["dead"].clone();
-        }
-        assert!(begun.elapsed() < ALL_WITHIN, "{lines}");
-        tokio::time::sleep(Duration::from_millis(50)).await;
+        let receiver = &lines["receivers"][0];
+        if receiver["dead_count"] == 2 { Ok(receiver["dead"].clone()) } else { Err(lines) }
     };
+    let dead = Wait::up_to(ALL_WITHIN).until("two dead letters", dead).await;
     assert_eq!((&dead[0]["type"], &dead[1]["type"]), (&json!("seats.held"), &json!("booking.confirmed")));
     assert_eq!(dead[0]["fault"], "answered 400 Bad Request");
     assert!(roles.projector.log().contains("dead-lettered a webhook"), "{}", roles.projector.log());

@@ -2,14 +2,13 @@
 //! environment that it states, behind its proxy.
 
 use std::path::Path;
-use std::time::Duration;
 
 use serde_norway::Value;
+use usher_testing::{Process, until};
 
 use crate::setup::readme;
 use crate::setup::smoke::{Smoke, Target};
 use crate::support::machine;
-use crate::support::process::Process;
 use crate::support::proxy::Proxy;
 use crate::support::servers::Deployment;
 
@@ -62,7 +61,7 @@ async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
         Process::start(&words, &settings(name))
     };
     let mut migrate = start("migrate");
-    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
     let roles = ["command", "projector", "query"].map(|name| (name, start(name)));
     let mut caddyfile = read("Caddyfile");
     for (name, role) in &roles {
@@ -74,9 +73,7 @@ async fn its_roles_sell_the_sample_and_pass_the_smoke_test_behind_its_proxy() {
         async |path: &str| reqwest::get(format!("{}{path}", proxy.url())).await.unwrap().status().as_u16();
     assert_eq!(status("/openings/concert").await, 200);
     // The command adds it when it decides everything.
-    while status("/v1/openings/concert").await != 200 {
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
+    until("the sample opening", async || status("/v1/openings/concert").await == 200).await;
     assert_eq!([status("/metrics").await, status("/health/ready").await], [404, 404]);
     let (url, saved) = (&proxy.url(), data.path().join("smoke.json"));
     let target = Target { queries: url, commands: url, log: "kafka", environment: &settings("command") };

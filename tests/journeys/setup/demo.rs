@@ -2,14 +2,13 @@
 
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
-use std::process::Command;
 use std::time::{Duration, Instant};
+
+use usher_testing::{Process, Wait, binary, free_port, send_signal};
 
 use crate::setup::readme;
 use crate::setup::smoke::{Smoke, Target};
 use crate::support::machine;
-use crate::support::own_redis::free_port;
-use crate::support::process::{Process, binary};
 
 const START_TIMEOUT: Duration = Duration::from_secs(300);
 
@@ -26,11 +25,12 @@ impl Demo {
 
     /// Waits for the summary, and returns the value behind `label`.
     async fn printed(&mut self, label: &str) -> String {
-        let begun = Instant::now();
-        while !self.0.log().contains("Ctrl-C stops") {
-            assert!(self.0.runs() && begun.elapsed() < START_TIMEOUT, "the demo did not start");
-            tokio::time::sleep(Duration::from_millis(100)).await;
-        }
+        let started = async || {
+            let started = self.0.log().contains("Ctrl-C stops");
+            assert!(started || self.0.is_running(), "the demo did not start");
+            started
+        };
+        Wait::up_to(START_TIMEOUT).every_ms(100).until("the demo to start", started).await;
         self.0.log().lines().find_map(|line| line.trim().strip_prefix(label)).unwrap().trim().to_owned()
     }
 
@@ -55,11 +55,11 @@ impl Demo {
 impl Drop for Demo {
     /// `Process` would send SIGKILL, which leaves the servers running.
     fn drop(&mut self) {
-        if self.0.runs() {
+        if self.0.is_running() {
             self.0.signal("TERM");
         }
         let begun = Instant::now();
-        while self.0.runs() && begun.elapsed() < START_TIMEOUT {
+        while self.0.is_running() && begun.elapsed() < START_TIMEOUT {
             std::thread::sleep(Duration::from_millis(100));
         }
     }
@@ -84,7 +84,7 @@ async fn it_sells_the_sample_passes_the_smoke_test_and_cleans_up_on_ctrl_c() {
 
     let processes = demo.processes().await;
     demo.0.signal("INT");
-    assert_eq!(demo.0.ended().await, Some(0));
+    assert_eq!(demo.0.exited().await, Some(0));
     demo.assert_cleaned_up(port, &processes).await;
 }
 
@@ -94,14 +94,8 @@ async fn a_role_that_dies_is_named_and_everything_else_is_stopped() {
     let port = free_port();
     let mut demo = Demo::start(port, &[]);
     let (processes, projector) = (demo.processes().await, demo.printed("projector").await);
-    assert!(
-        Command::new("kill")
-            .args(["-KILL", projector.rsplit(' ').next().unwrap()])
-            .status()
-            .unwrap()
-            .success()
-    );
-    assert_eq!(demo.0.ended().await, Some(1));
+    send_signal(projector.rsplit(' ').next().unwrap(), "KILL");
+    assert_eq!(demo.0.exited().await, Some(1));
     assert!(demo.0.log().contains("projector exited with code 137"));
     demo.assert_cleaned_up(port, &processes).await;
 }
@@ -111,6 +105,6 @@ async fn a_port_in_use_is_named_before_anything_starts() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = taken.local_addr().unwrap().port();
     let mut demo = Demo::start(port, &[]);
-    assert_eq!(demo.0.ended().await, Some(1));
+    assert_eq!(demo.0.exited().await, Some(1));
     assert!(demo.0.log().starts_with(&format!("demo: port {port} is in use")));
 }

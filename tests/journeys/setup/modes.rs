@@ -2,12 +2,10 @@
 
 use std::time::{Duration, Instant};
 
+use usher_testing::{PgBouncer, Process, RedisServer, Visitor, Wait, succeeds};
+
 use crate::failures::outages::{complains, says};
-use crate::support::crowd::Visitor;
 use crate::support::machine;
-use crate::support::own_pooler::OwnPooler;
-use crate::support::own_redis::OwnRedis;
-use crate::support::process::Process;
 use crate::support::roles::Roles;
 use crate::support::servers::Deployment;
 
@@ -17,11 +15,10 @@ const FILLED_WITHIN: Duration = Duration::from_secs(120);
 #[tokio::test]
 async fn a_redis_that_may_delete_keys_is_named_with_the_remedy_until_it_does_not() {
     let _permit = machine::beside_others().await;
-    let (mut place, redis) = (Deployment::new().await, OwnRedis::start());
-    redis.tell(&["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"]);
+    let (mut place, redis) = (Deployment::new().await, RedisServer::start());
+    redis.execute(&["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"]);
     place.environment.push(("USHER_REDIS__URL".to_owned(), format!("redis://{}", redis.address)));
-    let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    succeeds(&["migrate"], &place.environment).await;
     let projector = Process::start(&["projector"], &place.environment);
     let said = complains(&projector, "redis-memory").await;
     assert!(
@@ -30,17 +27,16 @@ async fn a_redis_that_may_delete_keys_is_named_with_the_remedy_until_it_does_not
     );
     assert!(projector.log().contains(&said), "{}", projector.log());
     projector.ready().await;
-    redis.tell(&["CONFIG", "SET", "maxmemory-policy", "noeviction"]);
+    redis.execute(&["CONFIG", "SET", "maxmemory-policy", "noeviction"]);
     says(&projector, "redis-memory", true).await;
 }
 
 #[tokio::test]
 async fn a_redis_of_several_shards_is_named_with_the_remedy() {
     let _permit = machine::beside_others().await;
-    let (mut place, shards) = (Deployment::new().await, OwnRedis::start_shards());
+    let (mut place, shards) = (Deployment::new().await, RedisServer::start_shards());
     place.tell(&[("USHER_REDIS__URL", format!("redis://{}", shards[0].address))]);
-    let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    succeeds(&["migrate"], &place.environment).await;
     let projector = Process::start(&["projector"], &place.environment);
     let said = complains(&projector, "redis-shards").await;
     assert!(said.contains("a cluster of 2 shards") && said.contains("set redis.url to a server"), "{said}");
@@ -50,28 +46,27 @@ async fn a_redis_of_several_shards_is_named_with_the_remedy() {
 #[tokio::test]
 async fn a_pooler_of_transactions_is_refused_at_the_start_and_named_later_until_it_pools_sessions() {
     let _permit = machine::beside_others().await;
-    let (mut place, mut pooler) = (Deployment::new().await, OwnPooler::start("transaction"));
+    let (mut place, mut pooler) = (Deployment::new().await, PgBouncer::start("transaction"));
     let database = place.told("USHER_POSTGRES__URL").rsplit_once('/').unwrap().1.to_owned();
     place.tell(&[("USHER_POSTGRES__URL", pooler.url(&database))]);
     let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_ne!(migrate.ended().await, Some(0), "{}", migrate.log());
+    assert_ne!(migrate.exited().await, Some(0), "{}", migrate.log());
     assert!(migrate.log().contains("`pool_mode = session`"), "{}", migrate.log());
 
-    pooler.change("transaction", "session");
-    let mut migrate = Process::start(&["migrate"], &place.environment);
-    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    pooler.change_mode("transaction", "session");
+    succeeds(&["migrate"], &place.environment).await;
     let roles = ["projector", "query"].map(|role| Process::start(&[role], &place.environment));
     for role in &roles {
         role.ready().await;
     }
-    pooler.change("session", "transaction");
+    pooler.change_mode("session", "transaction");
     for role in &roles {
         let said = complains(role, "postgres-pooler").await;
         assert!(said.contains("`pool_mode = session`"), "{said}");
         assert_eq!(role.readiness().await.unwrap()["ready"], false, "{said}");
         assert!(role.log().contains(&said), "{}", role.log());
     }
-    pooler.change("transaction", "session");
+    pooler.change_mode("transaction", "session");
     for role in &roles {
         role.ready().await;
     }
@@ -80,7 +75,7 @@ async fn a_pooler_of_transactions_is_refused_at_the_start_and_named_later_until_
 #[tokio::test]
 async fn who_asks_an_emptied_redis_is_told_to_come_again_and_never_that_they_have_no_place() {
     let _permit = machine::beside_others().await;
-    let (mut place, redis) = (Deployment::new().await, OwnRedis::start());
+    let (mut place, redis) = (Deployment::new().await, RedisServer::start());
     place.tell(&[("USHER_REDIS__URL", format!("redis://{}", redis.address))]);
     let mut roles = Roles::start(&place, 1).await;
     let doors = roles.doors("journey");
@@ -92,18 +87,11 @@ async fn who_asks_an_emptied_redis_is_told_to_come_again_and_never_that_they_hav
     let (partition, position) =
         joined.as_of().split_once('.').map(|(a, b)| (a.to_owned(), b.to_owned())).unwrap();
     let kept = "SELECT count(*) FROM log_ends WHERE partition = $1::int AND log_end >= $2::bigint";
-    let begun = Instant::now();
-    while sqlx::query_scalar::<_, i64>(kept)
-        .bind(&partition)
-        .bind(&position)
-        .fetch_one(&database)
-        .await
-        .unwrap()
-        == 0
-    {
-        assert!(begun.elapsed() < FILLED_WITHIN, "{}", roles.projector.log());
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    let stored = async || {
+        let count = sqlx::query_scalar::<_, i64>(kept).bind(&partition).bind(&position);
+        count.fetch_one(&database).await.unwrap() > 0
+    };
+    Wait::up_to(FILLED_WITHIN).until("the log's end to be stored", stored).await;
     // Who has just begun to answer knows what there was, too.
     roles.query.stop_and_restart().await;
     roles.query.ready().await;
@@ -111,7 +99,7 @@ async fn who_asks_an_emptied_redis_is_told_to_come_again_and_never_that_they_hav
     assert_eq!(doors.query(&path, "").await.status, 200);
 
     roles.projector.signal("STOP");
-    redis.tell(&["FLUSHALL"]);
+    redis.execute(&["FLUSHALL"]);
     let begun = Instant::now();
     loop {
         let seen = doors.query(&path, "").await;
@@ -123,12 +111,10 @@ async fn who_asks_an_emptied_redis_is_told_to_come_again_and_never_that_they_hav
         assert!(begun.elapsed() < FILLED_WITHIN, "{seen:?}");
     }
     roles.projector.signal("CONT");
-    loop {
+    let refilled = async || {
         let seen = doors.query(&path, "").await;
-        if seen.status == 200 {
-            break;
-        }
-        assert!(seen.status == 503 && begun.elapsed() < FILLED_WITHIN, "{seen:?}");
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
+        assert!(matches!(seen.status, 200 | 503), "{seen:?}");
+        if seen.status == 200 { Ok(()) } else { Err(seen) }
+    };
+    Wait::up_to(FILLED_WITHIN).every_ms(20).until("the view to be refilled", refilled).await;
 }

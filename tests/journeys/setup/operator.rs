@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
-use std::process::Command;
-use std::time::{Duration, Instant};
+use std::time::Duration;
+
+use usher_testing::{OPERATOR_KEY, Process, Wait, binary, isolated_command};
 
 use crate::support::machine;
-use crate::support::process::{OPERATOR_KEY, Process, binary};
 
 /// When polling and reading give up.
 const PATIENCE: Duration = Duration::from_secs(120);
@@ -68,15 +68,11 @@ async fn a_stop_answers_what_is_under_way_and_takes_nothing_new() {
     let mut under_way = asking(&usher, waits);
     tokio::time::sleep(Duration::from_millis(500)).await;
     usher.signal("TERM");
-    let begun = Instant::now();
-    while TcpStream::connect(usher.url().trim_start_matches("http://")).is_ok() {
-        assert!(begun.elapsed() < PATIENCE, "connections are still taken");
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
+    Wait::DEFAULT.every_ms(20).until("the listener to close", async || !usher.is_listening()).await;
     let mut answer = String::new();
     drop(under_way.read_to_string(&mut answer));
     assert!(answer.starts_with("HTTP/1.1 503") && answer.contains("view-behind"), "{answer}");
-    assert_eq!(usher.ended().await, Some(0));
+    assert_eq!(usher.exited().await, Some(0));
     let log = usher.log();
     for line in log.lines() {
         serde_json::from_str::<serde_json::Value>(line).expect("every line of the log is JSON");
@@ -94,16 +90,13 @@ async fn a_stuck_client_does_not_hold_a_stop_up() {
     let _half = asking(&usher, "PUT /v1/openings/a HTTP/1.1\r\nhost: u\r\ncontent-length: 9\r\n\r\n{");
     tokio::time::sleep(Duration::from_millis(200)).await;
     usher.signal("TERM");
-    assert_eq!(usher.ended().await, Some(0));
+    assert_eq!(usher.exited().await, Some(0));
 }
 
 /// Starts a role that cannot start; what it says.
 fn fails(arguments: &[&str], environment: &[(&str, &str)]) -> String {
-    let mut command = Command::new(binary());
-    for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("USHER_")) {
-        command.env_remove(name);
-    }
-    let output = command.args(arguments).envs(environment.iter().copied()).output().unwrap();
+    let output =
+        isolated_command(binary()).args(arguments).envs(environment.iter().copied()).output().unwrap();
     assert_eq!(output.status.code(), Some(1), "{arguments:?} {environment:?}");
     String::from_utf8(output.stderr).unwrap()
 }

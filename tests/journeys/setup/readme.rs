@@ -2,8 +2,9 @@
 
 use std::process::{Command, Stdio};
 
+use usher_testing::Process;
+
 use crate::support::machine;
-use crate::support::process::Process;
 
 /// The shell lines between the fences of a section of `page`.
 pub(crate) fn lines_of(page: &str, section: &str) -> Vec<String> {

@@ -2,10 +2,10 @@
 
 use std::process::{Command, Output};
 
+use usher_testing::{Process, binary, free_port};
+
 use crate::selling::embedded;
 use crate::support::machine;
-use crate::support::own_redis::free_port;
-use crate::support::process::{Process, binary};
 
 const MERCHANT_KEY: &str = "merchant-key-merchant-key-merchant-key";
 const WEBHOOK_SECRET: &str = "whsec_c21va2UtdGVzdC13ZWJob29rLXNlY3JldA==";

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
 
 use axum::Router;
 use axum::body::Bytes;
@@ -14,16 +13,13 @@ use opentelemetry_proto::tonic::common::v1::any_value::Value;
 use opentelemetry_proto::tonic::trace::v1::Span;
 use prost::Message;
 use tokio::net::TcpListener;
+use usher_testing::{OPERATOR_KEY, Visitor, until};
 use uuid::Uuid;
 
-use crate::support::crowd::Visitor;
 use crate::support::log;
 use crate::support::machine;
-use crate::support::process::OPERATOR_KEY;
 use crate::support::roles::{PARTITIONS, Roles};
 use crate::support::servers::Deployment;
-
-const PATIENCE: Duration = Duration::from_secs(120);
 
 /// Listens to OTLP over HTTP, and keeps each step with whose it is.
 struct Collector {
@@ -58,16 +54,12 @@ impl Collector {
 
     /// The steps of one trace, as soon as there are so many.
     async fn steps_of(&self, trace: &[u8], count: usize) -> Vec<(String, Span)> {
-        let begun = Instant::now();
-        loop {
+        until("the spans", async || {
             let steps = self.steps.lock().unwrap().clone();
             let found: Vec<_> = steps.into_iter().filter(|(_, span)| span.trace_id == trace).collect();
-            if found.len() >= count {
-                return found;
-            }
-            assert!(begun.elapsed() < PATIENCE, "only {found:#?} came");
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
+            if found.len() >= count { Ok(found) } else { Err(found) }
+        })
+        .await
     }
 }
 
@@ -156,10 +148,6 @@ async fn a_collector_that_is_away_holds_up_nobody() {
     let doors = roles.doors("premiere-2026");
     doors.schedule(40, 10).await;
     assert_eq!(Visitor::new().join(&doors).await.status, 201);
-    let begun = Instant::now();
-    while !roles.commands[0].log().contains("trace export failed") {
-        assert!(begun.elapsed() < PATIENCE, "{}", roles.commands[0].log());
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
+    until("the failed export", async || roles.commands[0].log().contains("trace export failed")).await;
     roles.commands[0].stop().await;
 }

@@ -1,18 +1,13 @@
 //! Caddy in front of the processes, as in docs/operations.md.
 
-use std::process::{Child, Command, Stdio};
-use std::time::{Duration, Instant};
+use std::process::Command;
 
-use crate::support::own_redis::free_port;
-
-/// How long it may take to listen.
-const PATIENCE: Duration = Duration::from_secs(120);
+use usher_testing::{Process, Wait, free_port};
 
 /// A running proxy.
 pub(crate) struct Proxy {
-    child: Child,
-    home: tempfile::TempDir,
-    port: u16,
+    process: Process,
+    _home: tempfile::TempDir,
 }
 
 impl Proxy {
@@ -24,40 +19,15 @@ impl Proxy {
         let caddyfile =
             caddyfile.replace("\n:8080 {", &format!("\nhttp://127.0.0.1:{port} {{\n\tbind 127.0.0.1"));
         std::fs::write(&config, &caddyfile).unwrap();
-        let log = std::fs::File::create(home.path().join("log")).unwrap();
-        let child = Command::new("caddy")
-            .args(["run", "--adapter", "caddyfile", "--config"])
-            .arg(&config)
-            .envs(["HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME"].map(|name| (name, home.path())))
-            .stdin(Stdio::null())
-            .stdout(Stdio::null())
-            .stderr(log)
-            .spawn()
-            .expect("there is Caddy: run this through `compose/stack run -- cargo test`");
-        let proxy = Self { child, home, port };
-        let begun = Instant::now();
-        while std::net::TcpStream::connect(("127.0.0.1", port)).is_err() {
-            assert!(begun.elapsed() < PATIENCE, "{}", proxy.log());
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-        proxy
+        let mut command = Command::new("caddy");
+        command.args(["run", "--adapter", "caddyfile", "--config"]).arg(&config);
+        command.envs(["HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME"].map(|name| (name, home.path())));
+        let process = Process::spawn(command, port);
+        Wait::DEFAULT.every_ms(20).until("Caddy to start", async || process.is_listening()).await;
+        Self { process, _home: home }
     }
 
     pub(crate) fn url(&self) -> String {
-        format!("http://127.0.0.1:{}", self.port)
-    }
-
-    fn log(&self) -> String {
-        std::fs::read_to_string(self.home.path().join("log")).unwrap_or_default()
-    }
-}
-
-impl Drop for Proxy {
-    fn drop(&mut self) {
-        drop(self.child.kill());
-        drop(self.child.wait());
-        if std::thread::panicking() {
-            println!("--- the log of the proxy:\n{}", self.log());
-        }
+        self.process.url()
     }
 }

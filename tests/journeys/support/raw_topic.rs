@@ -10,8 +10,8 @@ use rdkafka::message::{BorrowedMessage, Header, Headers, Message, OwnedHeaders};
 use rdkafka::producer::{BaseRecord, DefaultProducerContext, Producer, ThreadedProducer};
 use rdkafka::topic_partition_list::{Offset, TopicPartitionList};
 use serde::{Deserialize, Serialize};
+use usher_testing::succeeds;
 
-use crate::support::process::Process;
 use crate::support::roles::PARTITIONS;
 use crate::support::servers::Deployment;
 
@@ -72,8 +72,7 @@ fn next(consumer: &BaseConsumer) -> BorrowedMessage<'_> {
 
 /// Makes the place's topics, and appends the records of `file` to its log.
 pub(crate) async fn restore(place: &Deployment, file: &Path) {
-    let mut migrate = Process::start(&["migrate"], &without_database(place));
-    assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+    succeeds(&["migrate"], &without_database(place)).await;
     let producer: ThreadedProducer<DefaultProducerContext> = config(place).create().unwrap();
     for line in fs::read_to_string(file).unwrap().lines() {
         let record: Record = serde_json::from_str(line).unwrap();

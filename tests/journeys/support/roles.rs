@@ -1,24 +1,20 @@
 //! The roles as processes of their own, over Kafka, Redis and Postgres.
 
-use std::time::Duration;
-
 use reqwest::Method;
 use usher_events::event::Event;
 use usher_events::ids::OpeningId;
 use usher_log::Log;
 use usher_log::kafka::{KafkaConfig, KafkaLog};
 use usher_log::partition::partition_of;
+use usher_testing::{ApiClient, LONG_LOBBY_S, OPERATOR_KEY, Process, Visitor, binary};
 use uuid::Uuid;
 
-use crate::support::crowd::{Acknowledged, Doors, LONG_LOBBY_S, Visitor};
+use crate::support::crowd::Acknowledged;
 use crate::support::log;
-use crate::support::process::{Process, binary};
 use crate::support::servers::Deployment;
 
 /// How many partitions the journeys' logs have.
 pub(crate) const PARTITIONS: u32 = 4;
-/// When polling gives up.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
 
 /// Two commands, a projector and a query, ready.
 pub(crate) struct Roles {
@@ -36,7 +32,7 @@ impl Roles {
     /// The same with another binary.
     pub(crate) async fn start_other(binary: &str, place: &Deployment, commands: usize) -> Self {
         let mut migrate = Process::start_other(binary, &["migrate"], &place.environment);
-        assert_eq!(migrate.ended().await, Some(0), "{}", migrate.log());
+        assert_eq!(migrate.exited().await, Some(0), "{}", migrate.log());
         let start = |role: &str| Process::start_other(binary, &[role], &place.environment);
         let commands: Vec<Process> = (0..commands).map(|_| start("command")).collect();
         let (projector, query) = (start("projector"), start("query"));
@@ -51,8 +47,8 @@ impl Roles {
         Self { commands, projector, query, log: KafkaLog::new(config).unwrap() }
     }
 
-    pub(crate) fn doors(&self, opening: &str) -> Doors {
-        Doors::new(self.commands.iter().map(Process::url).collect(), self.query.url(), opening)
+    pub(crate) fn doors(&self, opening: &str) -> ApiClient {
+        ApiClient::new(self.commands.iter().map(Process::url).collect(), self.query.url(), opening)
     }
 
     /// Which instance's takeover is the newest in the opening's partition.
@@ -72,7 +68,7 @@ impl Roles {
     }
 
     /// Everything acknowledged is in the log and in both views.
-    pub(crate) async fn check(&self, doors: &Doors, acknowledged: &[Acknowledged]) {
+    pub(crate) async fn check(&self, doors: &ApiClient, acknowledged: &[Acknowledged]) {
         let events = log::valid_events(&log::read_all(&self.log, PARTITIONS).await);
         log::check(&events, acknowledged);
         let last = Visitor::new().join(doors).await.as_of();
@@ -85,12 +81,12 @@ impl Roles {
                     assert_eq!(seen.status, 200, "{what:?} is not in the queue view");
                 }
                 Acknowledged::Booked { booking, .. } => {
-                    let key = crate::support::process::OPERATOR_KEY;
+                    let key = OPERATOR_KEY;
                     let seen = doors.query(&format!("/bookings/{booking}?after={last}"), key).await;
                     assert_eq!(seen.body["state"], "booked", "{what:?} is not in the booking view");
                 }
                 Acknowledged::Held { hold, .. } => {
-                    let key = crate::support::process::OPERATOR_KEY;
+                    let key = OPERATOR_KEY;
                     let seen = doors.query(&format!("/holds/{hold}?after={last}"), key).await;
                     assert_eq!(seen.status, 200, "{what:?} is not in the booking view");
                 }
@@ -100,7 +96,7 @@ impl Roles {
 }
 
 /// One visitor from the lobby to the booking, every answer looked at.
-pub(crate) async fn whole_journey(doors: &Doors) {
+pub(crate) async fn whole_journey(doors: &ApiClient) {
     let scheduled = doors.schedule_in(LONG_LOBBY_S, 40, 10).await;
     assert_eq!(scheduled.body["state"], "scheduled");
     let visitor = Visitor::new();

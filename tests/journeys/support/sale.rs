@@ -13,11 +13,11 @@ use tokio::task::JoinHandle;
 use usher_events::event::{Event, WriterClaimed};
 use usher_events::ids::OpeningId;
 use usher_log::partition::partition_of;
+use usher_testing::{ApiClient, ApiResponse, LONG_LOBBY_S, Process, Visitor, succeeds, until};
 use uuid::Uuid;
 
-use crate::support::crowd::{Acknowledged, Answer, Doors, LONG_LOBBY_S, Visitor};
+use crate::support::crowd::Acknowledged;
 use crate::support::log;
-use crate::support::process::{Process, succeeds};
 use crate::support::roles::Roles;
 use crate::support::servers::Deployment;
 
@@ -30,7 +30,7 @@ const VISITORS: usize = 2;
 const SEATS: usize = 1_000;
 
 /// One opening for each partition, in the partitions' order. They are not scheduled yet.
-pub(crate) fn opening_per_partition(roles: &Roles, place: &Deployment, prefix: &str) -> Vec<Doors> {
+pub(crate) fn opening_per_partition(roles: &Roles, place: &Deployment, prefix: &str) -> Vec<ApiClient> {
     let partitions = place.partitions();
     let in_partition = |partition| {
         let mut names = (0..u32::MAX).map(|n| format!("{prefix}-{n}"));
@@ -40,8 +40,12 @@ pub(crate) fn opening_per_partition(roles: &Roles, place: &Deployment, prefix: &
 }
 
 /// Fills a lobby in each partition with `size` visitors, one append each. Returns each lobby's last visitor.
-pub(crate) async fn fill_lobbies(roles: &Roles, place: &Deployment, size: usize) -> Vec<(Doors, Visitor)> {
-    let fill = async |doors: Doors| {
+pub(crate) async fn fill_lobbies(
+    roles: &Roles,
+    place: &Deployment,
+    size: usize,
+) -> Vec<(ApiClient, Visitor)> {
+    let fill = async |doors: ApiClient| {
         doors.schedule_in(LONG_LOBBY_S, 1, 1).await;
         let mut visitors: Vec<Visitor> = (0..size).map(|_| Visitor::new()).collect();
         for visitor in &visitors {
@@ -116,15 +120,15 @@ impl Sale {
     /// Waits until every buyer has booked `more` times. Each purchase shifts a buyer's requests by one
     /// instance, so `n` whole purchases send every kind of command to `n` instances.
     pub(crate) async fn sell(&self, more: usize) {
-        let begun = Instant::now();
         let before: Vec<_> =
             self.buyers.iter().map(|(_, bookings)| bookings.load(Ordering::Relaxed)).collect();
         for ((task, bookings), before) in self.buyers.iter().zip(before) {
-            while bookings.load(Ordering::Relaxed) < before + more {
-                assert!(!task.is_finished(), "a visitor failed");
-                assert!(begun.elapsed() < PATIENCE, "the sale has stalled");
-                tokio::time::sleep(Duration::from_millis(50)).await;
-            }
+            until("the sale to progress", async || {
+                let done = bookings.load(Ordering::Relaxed) >= before + more;
+                assert!(done || !task.is_finished(), "a visitor failed");
+                done
+            })
+            .await;
         }
     }
 
@@ -161,7 +165,7 @@ impl Sale {
 /// Plays one visitor after the other in one opening.
 struct Buyer {
     partition: usize,
-    doors: Doors,
+    doors: ApiClient,
     shared: Arc<Shared>,
 }
 
@@ -217,7 +221,7 @@ impl Buyer {
         path: &str,
         visitor: &Visitor,
         body: Value,
-    ) -> Answer {
+    ) -> ApiResponse {
         let (begun, mut attempts) = (Instant::now(), Vec::new());
         loop {
             let instances = self.shared.instances.lock().unwrap().clone();

@@ -1,12 +1,9 @@
 //! The servers of the stack, and a place of one's own in them.
 
-use std::process::Command;
 use std::sync::{Arc, Mutex, OnceLock, Weak};
 
-use sqlx::{Connection, Executor};
+use usher_testing::{ADDRESS_VARIABLES, OPERATOR_KEY, TcpProxy, create_database, stack_env};
 use uuid::Uuid;
-
-use crate::support::way::Way;
 
 /// What a journey's processes are told.
 #[derive(Debug, Clone)]
@@ -16,28 +13,16 @@ pub(crate) struct Deployment {
     pub(crate) topic: String,
 }
 
-const ADDRESSES: [&str; 3] = ["USHER_KAFKA__BROKERS", "USHER_REDIS__URL", "USHER_POSTGRES__URL"];
-
-fn address(name: &str) -> String {
-    std::env::var(name)
-        .unwrap_or_else(|_| panic!("{name} is not set: run this through `compose/stack run -- cargo test`"))
-}
-
 impl Deployment {
     /// Topics, keys and a database that nobody else uses, on the stack's servers.
     pub(crate) async fn new() -> Self {
-        Self::on(&ADDRESSES.map(address)).await
+        Self::on(&ADDRESS_VARIABLES.map(stack_env)).await
     }
 
     /// The same on the servers of a stack of one's own.
     pub(crate) async fn on([brokers, redis, postgres]: &[String; 3]) -> Self {
         let unique = Uuid::new_v4().simple().to_string();
-        let database = format!("journey_{unique}");
-        let mut server = sqlx::PgConnection::connect(postgres).await.expect("Postgres answers");
-        let create = format!("CREATE DATABASE {database}");
-        server.execute(sqlx::AssertSqlSafe(create)).await.expect("a database can be made");
-        server.close().await.unwrap();
-        let (base, _) = postgres.rsplit_once('/').expect("a database's address ends in its name");
+        let database = create_database(postgres, &format!("journey_{unique}")).await;
         let topic = format!("journey-log-{unique}");
         let environment = [
             ("USHER_KAFKA__BROKERS", brokers.clone()),
@@ -46,9 +31,9 @@ impl Deployment {
             ("USHER_KAFKA__GROUP", format!("journey-{unique}")),
             ("USHER_REDIS__URL", redis.clone()),
             ("USHER_REDIS__PREFIX", format!("journey-{unique}")),
-            ("USHER_POSTGRES__URL", format!("{base}/{database}")),
+            ("USHER_POSTGRES__URL", database),
             ("USHER_LOG__PARTITIONS", "4".to_owned()),
-            ("USHER_AUTH__OPERATOR_KEY", crate::support::process::OPERATOR_KEY.to_owned()),
+            ("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY.to_owned()),
             ("USHER_PASS__KEYS", format!("[{{id = \"a\", secret = \"{}A\"}}]", "p".repeat(42))),
             ("USHER_DRAW__KEYS", format!("[{{id = \"a\", secret = \"{}\"}}]", "k".repeat(40))),
         ];
@@ -82,12 +67,12 @@ impl Deployment {
 
     /// Has the processes take a way that can fall silent to the server whose
     /// address they are told under `name`.
-    pub(crate) fn detour(&mut self, name: &str) -> Way {
+    pub(crate) fn detour(&mut self, name: &str) -> TcpProxy {
         let told = self.environment.iter_mut().find(|(known, _)| known == name);
         let (_, url) = told.unwrap_or_else(|| panic!("{name} is not told"));
         let begin = url.find(['@']).or_else(|| Some(url.find("//")? + 1)).expect("it is an address") + 1;
         let end = url[begin..].find('/').map_or(url.len(), |length| begin + length);
-        let way = Way::to(&url[begin..end]);
+        let way = TcpProxy::to(&url[begin..end]);
         url.replace_range(begin..end, &way.address);
         way
     }
@@ -108,77 +93,5 @@ impl<T> Shared<T> {
         let handle = current.upgrade().unwrap_or_default();
         *current = Arc::downgrade(&handle);
         handle
-    }
-}
-
-/// Private servers, taken down on drop. The common stack supplies those that it does not start.
-pub(crate) struct Stack {
-    dir: tempfile::TempDir,
-    /// Options for its broker's JVM.
-    java_options: String,
-    pub(crate) addresses: [String; 3],
-}
-
-impl Stack {
-    /// Brings it up, with this many brokers.
-    pub(crate) fn up(brokers: u32) -> Self {
-        Self::start(&["up", "--brokers", &brokers.to_string()], "")
-    }
-
-    /// Only Postgres.
-    pub(crate) fn postgres() -> Self {
-        Self::start(&["up", "--only", "postgres"], "")
-    }
-
-    /// Only Kafka, with three brokers.
-    pub(crate) fn three_brokers() -> Self {
-        Self::start(&["up", "--only", "kafka", "--brokers", "3"], "")
-    }
-
-    /// With one broker that has further `settings`, and may take keys from an
-    /// address.
-    pub(crate) fn with_kafka(settings: &str, keys: &str) -> Self {
-        Self::with_java_options(settings, &format!("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls={keys}"))
-    }
-
-    /// With one broker that has further `settings`, and options for its JVM.
-    pub(crate) fn with_java_options(settings: &str, java_options: &str) -> Self {
-        let file = tempfile::NamedTempFile::new().unwrap();
-        std::fs::write(file.path(), settings).unwrap();
-        Self::start(&["up", "--only", "kafka", "--kafka", file.path().to_str().unwrap()], java_options)
-    }
-
-    fn start(arguments: &[&str], java_options: &str) -> Self {
-        let dir = tempfile::tempdir().unwrap();
-        let mut stack = Self { dir, addresses: Default::default(), java_options: java_options.to_owned() };
-        stack.call(arguments);
-        let env =
-            std::fs::read_to_string(stack.dir.path().join("env")).expect("the stack tells its addresses");
-        let value = |name: &str| {
-            let line = env.lines().find_map(|line| line.strip_prefix(&format!("export {name}=")));
-            line.map_or_else(|| address(name), |line| line.trim_matches(['\'', '"']).replace('\\', ""))
-        };
-        stack.addresses = ADDRESSES.map(value);
-        stack
-    }
-
-    /// Calls the stack's script.
-    pub(crate) fn call(&self, arguments: &[&str]) {
-        let script = std::env::var("USHER_STACK")
-            .unwrap_or_else(|_| concat!(env!("CARGO_MANIFEST_DIR"), "/compose/stack").to_owned());
-        let output = Command::new(script)
-            .args(arguments)
-            .env("USHER_STACK_DIR", self.dir.path())
-            .env("KAFKA_OPTS", &self.java_options)
-            .env_remove("USHER_KAFKA__BROKERS")
-            .output()
-            .expect("the stack's script runs");
-        assert!(output.status.success(), "stack {arguments:?}: {}", String::from_utf8_lossy(&output.stderr));
-    }
-}
-
-impl Drop for Stack {
-    fn drop(&mut self) {
-        self.call(&["down"]);
     }
 }

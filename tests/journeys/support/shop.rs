@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, Mutex};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use axum::Router;
 use axum::body::Bytes;
@@ -13,6 +13,7 @@ use serde_json::Value;
 use standardwebhooks::Webhook;
 use tokio::net::TcpListener;
 use usher_events::event::Event;
+use usher_testing::Wait;
 
 const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
@@ -81,12 +82,11 @@ impl Shop {
 
     /// Waits until it took exactly `expected` of an opening, in this order.
     pub(crate) async fn took_all(&self, opening: &str, expected: &[(String, String)], within: Duration) {
-        let begun = Instant::now();
-        while self.took(opening).len() < expected.len() {
+        let arrived = async || {
             let count = self.took(opening).len();
-            assert!(begun.elapsed() < within, "only {count} of {} webhooks came", expected.len());
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
+            if count >= expected.len() { Ok(()) } else { Err(count) }
+        };
+        Wait::up_to(within).until(&format!("{} webhooks", expected.len()), arrived).await;
         assert_eq!(self.took(opening), expected);
     }
 }

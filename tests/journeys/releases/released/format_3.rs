@@ -7,12 +7,11 @@ use std::path::Path;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, succeeds};
 use uuid::Uuid;
 
 use super::staff::{call, command, text};
 use super::still_says;
-use crate::support::crowd::{Doors, Visitor};
-use crate::support::process::{OPERATOR_KEY, succeeds};
 
 pub(super) const OPENING: &str = "fares";
 /// The file with this opening's extract.
@@ -45,11 +44,11 @@ fn hall(seats: u32) -> (Value, Value) {
     (super::staff::hall(seats), details)
 }
 
-async fn staff(doors: &Doors, route: &str, body: Value) -> Value {
+async fn staff(doors: &ApiClient, route: &str, body: Value) -> Value {
     command(doors, route, OPERATOR_KEY, Some(body).filter(|body| !body.is_null())).await
 }
 
-async fn schedule(doors: &Doors) {
+async fn schedule(doors: &ApiClient) {
     let (seating, details) = hall(5);
     let opening = json!({
         "title": "Fares", "poster": "https://example.com/poster.png",
@@ -71,7 +70,7 @@ async fn schedule(doors: &Doors) {
 }
 
 /// Books two seats, one as a Youth, after a swap and a failed slow payment. A second payment is due back.
-async fn sell(doors: &Doors, merchant: &str, visitor: &Visitor, [first, second]: [&str; 2]) -> Uuid {
+async fn sell(doors: &ApiClient, merchant: &str, visitor: &Visitor, [first, second]: [&str; 2]) -> Uuid {
     let (hold, payment, booking) = (Uuid::new_v4(), Uuid::new_v4(), Uuid::new_v4());
     visitor.join(doors).await;
     visitor.enter(doors).await;
@@ -91,7 +90,7 @@ async fn sell(doors: &Doors, merchant: &str, visitor: &Visitor, [first, second]:
 }
 
 /// Writes every event type and version that format 3 added, but for key changes, which `staff` makes.
-pub(super) async fn play(doors: &Doors) -> Issued {
+pub(super) async fn play(doors: &ApiClient) -> Issued {
     schedule(doors).await;
     let key = json!({"name": "merchant-2", "role": "merchant"});
     let merchant = text(&call(doors, "POST /v1/keys", OPERATOR_KEY, Some(key)).await["key"]);
@@ -154,7 +153,7 @@ pub(super) async fn play(doors: &Doors) -> Issued {
 
 impl Issued {
     /// Everything behaves as it did under the released build.
-    pub(super) async fn check(&self, doors: &Doors) {
+    pub(super) async fn check(&self, doors: &ApiClient) {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {
             let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;

@@ -6,11 +6,10 @@ use std::fs;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use usher_testing::{ApiClient, OPERATOR_KEY, Visitor, succeeds};
 use uuid::Uuid;
 
 use super::still_says;
-use crate::support::crowd::{Doors, Visitor};
-use crate::support::process::{OPERATOR_KEY, succeeds};
 
 pub(super) const OPENING: &str = "staff";
 /// An operator key that is revoked although it stays in the settings.
@@ -37,7 +36,7 @@ pub(super) struct Issued {
 }
 
 /// Sends a `route` like `GET /v1/keys` to the instance that takes commands, and expects success.
-pub(super) async fn call(doors: &Doors, route: &str, key: &str, body: Option<Value>) -> Value {
+pub(super) async fn call(doors: &ApiClient, route: &str, key: &str, body: Option<Value>) -> Value {
     let (method, path) = route.split_once(' ').unwrap();
     let request = doors.client.request(method.parse().unwrap(), format!("{}{path}", doors.commands[0]));
     let mut request = request.bearer_auth(key).header("Idempotency-Key", Uuid::new_v4().to_string());
@@ -50,7 +49,7 @@ pub(super) async fn call(doors: &Doors, route: &str, key: &str, body: Option<Val
 }
 
 /// The same with a path below the opening.
-pub(super) async fn command(doors: &Doors, route: &str, key: &str, body: Option<Value>) -> Value {
+pub(super) async fn command(doors: &ApiClient, route: &str, key: &str, body: Option<Value>) -> Value {
     call(doors, &route.replace(' ', &format!(" /v1/openings/{}", doors.opening)), key, body).await
 }
 
@@ -71,7 +70,7 @@ struct Sale {
 }
 
 /// Sells a seat to a visitor whose first payment fails.
-async fn sell(doors: &Doors, merchant: &str, seat: &str) -> Sale {
+async fn sell(doors: &ApiClient, merchant: &str, seat: &str) -> Sale {
     let (visitor, hold, booking) = (Visitor::new(), Uuid::new_v4(), Uuid::new_v4());
     visitor.join(doors).await;
     visitor.enter(doors).await;
@@ -90,7 +89,7 @@ async fn sell(doors: &Doors, merchant: &str, seat: &str) -> Sale {
 
 /// Writes every event type that format 2 added. `halfway` runs after the first sale,
 /// before its check-in and before any key is revoked.
-pub(super) async fn play(doors: &Doors, halfway: impl FnOnce()) -> Issued {
+pub(super) async fn play(doors: &ApiClient, halfway: impl FnOnce()) -> Issued {
     let opening = json!({
         "title": "Staff at work", "titles": {"ko": "근무 중"},
         "opens_at": jiff::Timestamp::now().to_string(), "closes_at": "2100-01-02T20:00:00Z",
@@ -142,7 +141,7 @@ pub(super) async fn play(doors: &Doors, halfway: impl FnOnce()) -> Issued {
 
 impl Issued {
     /// Everything behaves as it did under the released build. `log` is for `usher audit`.
-    pub(super) async fn check(&self, doors: &Doors, log: &str, environment: &[(String, String)]) {
+    pub(super) async fn check(&self, doors: &ApiClient, log: &str, environment: &[(String, String)]) {
         doors.caught_up(&self.as_of).await;
         for (path, then) in &self.responses {
             let now = doors.query(&format!("{path}?after={}", self.as_of), OPERATOR_KEY).await.body;

@@ -7,11 +7,10 @@ use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 use serde_json::{Value, json};
 use usher_events::time::Timestamp;
+use usher_testing::{OPERATOR_KEY, Visitor, until};
 use uuid::Uuid;
 
-use super::{Api, MERCHANT_KEY, until};
-use crate::support::crowd::Visitor;
-use crate::support::process::OPERATOR_KEY;
+use super::{Api, MERCHANT_KEY};
 
 const STEPS: usize = 300;
 const SHOWINGS: [&str; 3] = ["early", "late", "spare"];
@@ -167,7 +166,7 @@ impl History {
         }
         let as_of = self.staff("PATCH /policy", json!({"hold_for_s": 3_600})).await.unwrap()["as_of"].clone();
         let live = format!("/holds?state=live&after={}", text(&as_of));
-        until("holds to expire", async || (self.api.get(&live).await["total"] == 0).then_some(())).await;
+        until("holds to expire", async || self.api.get(&live).await["total"] == 0).await;
         self.confirm(0).await;
         self.staff("PATCH /showings/spare", json!({"plan": "dearer"})).await;
     }
