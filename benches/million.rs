@@ -11,7 +11,7 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_rehearsal::load::{Kind, Load};
 
-use crate::shared::servers::{block_on, operate, started, tickets, wait_until_status};
+use crate::shared::servers::{ResourceUsage, block_on, operate, started, tickets, wait_until_status};
 use crate::shared::{Limit, from_environment, tell};
 
 /// Nothing here takes longer.

@@ -11,9 +11,10 @@ use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 use tokio::sync::mpsc;
+use usher_testing::Visitor;
 use uuid::Uuid;
 
-use crate::shared::exchange::{Connection, Visitor, seat};
+use crate::shared::exchange::{Connection, seat};
 use crate::shared::servers::{hall, started};
 use crate::shared::{Limit, from_environment, percentile, tell};
 
@@ -72,8 +73,8 @@ async fn load(address: SocketAddr) -> Vec<f64> {
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
     let (mut connection, visitor) = (Connection::new(address).await, Visitor::new());
-    visitor.join(&mut connection).await;
-    visitor.enter(&mut connection).await;
+    connection.join(&visitor).await;
+    connection.enter(&visitor).await;
     let mut asked = Vec::new();
     for i in 0..HOLDS {
         tokio::time::sleep(APART).await;

@@ -7,6 +7,7 @@ use serde_json::Value;
 use tokio::runtime::Runtime;
 use usher_events::ids::{OpeningId, Ticket};
 use usher_log::partition::partition_of;
+use usher_testing::Wait;
 
 use super::namespace::{Instance, Namespace, spawn};
 use super::{Subject, size};
@@ -14,7 +15,7 @@ use crate::shared::servers::wait_until_ready;
 
 /// How long any wait may take. It allows for a million visitors.
 const TIMEOUT: Duration = Duration::from_secs(600);
-const POLL_INTERVAL: Duration = Duration::from_millis(20);
+pub(super) const WAIT: Wait = Wait::up_to(TIMEOUT).every_ms(20);
 
 /// Sends the benchmark's own requests, as opposed to the visitors'.
 pub(super) struct Control {
@@ -45,15 +46,7 @@ pub(super) async fn retried(request: RequestBuilder) -> Value {
             }
             failure => assert!(begun.elapsed() < TIMEOUT, "{request:?} is still unavailable: {failure:?}"),
         }
-        tokio::time::sleep(POLL_INTERVAL).await;
-    }
-}
-
-pub(super) fn wait_until(what: &str, mut is_so: impl FnMut() -> bool) {
-    let begun = Instant::now();
-    while !is_so() {
-        assert!(begun.elapsed() < TIMEOUT, "gave up waiting until {what}");
-        std::thread::sleep(POLL_INTERVAL);
+        tokio::time::sleep(Duration::from_millis(20)).await;
     }
 }
 
@@ -91,7 +84,7 @@ impl Deployment {
         }
         self.commands.iter().for_each(|command| wait_until_ready(command.address));
         let partitions = self.namespace.partitions;
-        wait_until("the partitions are shared", || {
+        WAIT.until_blocking("the partitions to be shared", || {
             let mut owned = vec![0; commands];
             (0..partitions).filter_map(|partition| self.owner(partition)).for_each(|owner| owned[owner] += 1);
             let is_even = owned.iter().all(|count| *count >= partitions / commands as u32);

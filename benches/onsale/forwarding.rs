@@ -8,6 +8,7 @@ use super::deployment::Deployment;
 use super::figures::{Figures, Target};
 use super::sale::{NEVER, Sale, send, stampede_size, warm_up};
 use crate::shared::rounds;
+use crate::shared::servers::ResourceUsage;
 
 const DIRECT: &str = "Owner's CPU for a direct join";
 const FORWARDED: &str = "Owner's CPU for a forwarded join";

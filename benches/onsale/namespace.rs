@@ -3,12 +3,13 @@
 use std::net::SocketAddr;
 use std::process::Command;
 
-use sqlx::{Connection, Executor, PgConnection};
+use sqlx::{Connection, PgConnection};
 use tempfile::TempDir;
 use usher_log::kafka::{KafkaConfig, KafkaLog};
+use usher_testing::{ChildGuard, create_database, stack_env};
 use uuid::Uuid;
 
-use crate::shared::servers::{Process, block_on, free_address, usher_command};
+use crate::shared::servers::{block_on, free_address, usher_command};
 
 /// The secret of the key `a` in the ring of draw keys.
 pub(super) const DRAW_SECRET: &str = "a-draw-key-of-at-least-32-characters";
@@ -17,7 +18,7 @@ const SESSION_TIMEOUT_MS: &str = "1500";
 
 /// A role's process, and where it listens.
 pub(super) struct Instance {
-    pub(super) process: Process,
+    pub(super) process: ChildGuard,
     pub(super) address: SocketAddr,
 }
 
@@ -34,20 +35,11 @@ pub(super) struct Namespace {
     data: TempDir,
 }
 
-fn from_stack(name: &str) -> String {
-    std::env::var(name).expect("this benchmark needs `compose/stack run`")
-}
-
 impl Namespace {
     /// Creates it with `usher migrate`.
     pub(super) fn new(binary: &str, partitions: u32) -> Self {
-        let (name, server) =
-            (format!("bench_{}", Uuid::new_v4().simple()), from_stack("USHER_POSTGRES__URL"));
-        block_on(async {
-            let mut server = PgConnection::connect(&server).await.unwrap();
-            server.execute(sqlx::AssertSqlSafe(format!("CREATE DATABASE {name}"))).await.unwrap();
-        });
-        let database_url = format!("{}/{name}", server.rsplit_once('/').unwrap().0);
+        let name = format!("bench_{}", Uuid::new_v4().simple());
+        let database_url = block_on(create_database(&stack_env("USHER_POSTGRES__URL"), &name));
         let data = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
         let namespace = Self { name, partitions, database_url, data };
         namespace.run(binary, &["migrate"]);
@@ -59,12 +51,12 @@ impl Namespace {
         let ring = |secret: &str| format!(r#"[{{id = "a", secret = "{secret}"}}]"#);
         let mut command = usher_command(binary);
         command.args(arguments).envs([
-            ("USHER_KAFKA__BROKERS", from_stack("USHER_KAFKA__BROKERS")),
+            ("USHER_KAFKA__BROKERS", stack_env("USHER_KAFKA__BROKERS")),
             ("USHER_KAFKA__TOPIC", self.name.clone()),
             ("USHER_KAFKA__DEAD_LETTER_TOPIC", format!("{}_dead_letters", self.name)),
             ("USHER_KAFKA__GROUP", self.name.clone()),
             ("USHER_KAFKA__SESSION_TIMEOUT_MS", SESSION_TIMEOUT_MS.to_owned()),
-            ("USHER_REDIS__URL", from_stack("USHER_REDIS__URL")),
+            ("USHER_REDIS__URL", stack_env("USHER_REDIS__URL")),
             ("USHER_REDIS__PREFIX", self.name.clone()),
             ("USHER_POSTGRES__URL", self.database_url.clone()),
             ("USHER_LOG__PARTITIONS", self.partitions.to_string()),
@@ -85,7 +77,7 @@ impl Namespace {
     }
 
     pub(super) fn log(&self) -> KafkaLog {
-        let defaults = KafkaConfig::new(&from_stack("USHER_KAFKA__BROKERS"));
+        let defaults = KafkaConfig::new(&stack_env("USHER_KAFKA__BROKERS"));
         KafkaLog::new(KafkaConfig { topic: self.name.clone(), partitions: self.partitions, ..defaults })
             .unwrap()
     }
@@ -102,8 +94,5 @@ impl Namespace {
 /// Starts a role on a free port, without waiting until it is ready.
 pub(super) fn spawn(mut role: Command) -> Instance {
     let address = free_address();
-    Instance {
-        process: Process(role.env("USHER_HTTP__LISTEN", address.to_string()).spawn().unwrap()),
-        address,
-    }
+    Instance { process: ChildGuard::spawn(role.env("USHER_HTTP__LISTEN", address.to_string())), address }
 }

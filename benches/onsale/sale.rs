@@ -8,12 +8,13 @@ use usher_events::ids::OpeningId;
 use usher_events::time::Timestamp;
 use usher_log::partition::partition_of;
 use usher_rehearsal::load::{Kind, Load, Observed};
+use usher_testing::OPERATOR_KEY;
 use uuid::Uuid;
 
-use super::deployment::{Deployment, new_ticket, retried, wait_until};
+use super::deployment::{Deployment, WAIT, new_ticket, retried};
 use super::figures::of_kind;
 use super::size;
-use crate::shared::servers::{OPERATOR_KEY, block_on, hall, tickets};
+use crate::shared::servers::{block_on, hall, tickets};
 
 pub(super) const NEVER: Duration = Duration::from_secs(86_400);
 const SHOWINGS: usize = 16;
@@ -69,7 +70,9 @@ impl Sale {
         let sale = Self { partition: partition_of(&id, deployment.namespace.partitions), id, opens };
         control.send(sale.query(deployment, &after(&scheduled)));
         if opens_in.is_zero() {
-            wait_until("the opening is open", || control.send(sale.query(deployment, ""))["state"] == "open");
+            WAIT.until_blocking("the opening", || {
+                control.send(sale.query(deployment, ""))["state"] == "open"
+            });
         }
         sale
     }
@@ -106,7 +109,7 @@ impl Sale {
     pub(super) fn catch_up(&self, deployment: &Deployment) -> Value {
         let last = deployment.control.send(self.join(deployment));
         let end: u64 = last["as_of"].as_str().unwrap().split_once('.').unwrap().1.parse().unwrap();
-        wait_until("the views have caught up", || {
+        WAIT.until_blocking("the views to catch up", || {
             let lags = deployment.control.send(self.query(deployment, "/views").bearer_auth(OPERATOR_KEY));
             let views = lags["views"].as_object().unwrap();
             views.contains_key("history")

@@ -12,6 +12,7 @@ use super::deployment::Deployment;
 use super::figures::{Figures, Target, of_kind, p99_ms};
 use super::sale::{Sale, send, warm_up};
 use super::{Subject, seconds, size};
+use crate::shared::servers::ResourceUsage;
 
 const INSTANCES: [usize; 3] = [1, 2, 4];
 /// From the last arrival to the draw.

@@ -3,11 +3,9 @@
 use std::io::Write;
 use std::net::SocketAddr;
 
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
-use usher_events::ids::Ticket;
+use usher_testing::Visitor;
 
 const OPENING: &str = "/v1/openings/premiere-2026";
 
@@ -61,31 +59,20 @@ fn length(head: &[u8]) -> usize {
     length.map_or(0, |length| length.parse().unwrap())
 }
 
-/// A visitor's secret and ticket.
-pub(crate) struct Visitor {
-    pub(crate) secret: String,
-    ticket: Ticket,
-}
-
-impl Visitor {
-    pub(crate) fn new() -> Self {
-        let bytes: [u8; 32] = rand::random();
-        Self { secret: URL_SAFE_NO_PAD.encode(bytes), ticket: Ticket::of_secret(&bytes) }
-    }
-
-    pub(crate) async fn join(&self, connection: &mut Connection) {
-        let path = format!("/tickets/{}", self.ticket);
-        assert_eq!(connection.ask("PUT", &path, &self.secret, "{}").await, 201);
+impl Connection {
+    pub(crate) async fn join(&mut self, visitor: &Visitor) {
+        let path = format!("/tickets/{}", visitor.ticket);
+        assert_eq!(self.ask("PUT", &path, &visitor.secret, "{}").await, 201);
     }
 
     /// Enters as soon as they are admitted.
-    pub(crate) async fn enter(&self, connection: &mut Connection) {
-        let path = format!("/tickets/{}/entry", self.ticket);
+    pub(crate) async fn enter(&mut self, visitor: &Visitor) {
+        let path = format!("/tickets/{}/entry", visitor.ticket);
         loop {
-            match connection.ask("PUT", &path, &self.secret, "{}").await {
+            match self.ask("PUT", &path, &visitor.secret, "{}").await {
                 201 => return,
                 403 => tokio::time::sleep(std::time::Duration::from_millis(5)).await,
-                other => panic!("{other}: {}", String::from_utf8_lossy(&connection.answer)),
+                other => panic!("{other}: {}", String::from_utf8_lossy(&self.answer)),
             }
         }
     }

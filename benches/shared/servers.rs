@@ -1,11 +1,12 @@
 //! Servers and loads as processes of their own.
 
-use std::net::{SocketAddr, TcpListener};
+use std::net::SocketAddr;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
-use std::time::{Duration, Instant};
+use std::process::{Command, Stdio};
+use std::time::Duration;
 
 use serde_json::json;
+use usher_testing::{ChildGuard, OPERATOR_KEY, Wait, free_port, isolated_command};
 
 use super::exchange::seat;
 
@@ -14,32 +15,27 @@ const PART: &str = "USHER_BENCH_PART";
 const ADDRESS: &str = "USHER_BENCH_ADDRESS";
 /// How long a server has to come, and an opening to open.
 const PATIENCE: Duration = Duration::from_secs(60);
-pub(crate) const OPERATOR_KEY: &str = "operator-key-operator-key-operator-key";
 
-/// A process that ends with its owner.
-pub(crate) struct Process(pub(crate) Child);
-
-impl Process {
+pub(crate) trait ResourceUsage {
     /// The most resident memory that it ever had.
-    pub(crate) fn peak_mb(&self) -> f64 {
+    fn peak_mb(&self) -> f64;
+
+    /// The CPU time of all its threads so far, in user and kernel mode.
+    fn cpu_s(&self) -> f64;
+}
+
+impl ResourceUsage for ChildGuard {
+    fn peak_mb(&self) -> f64 {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.0.id())).unwrap();
         let line = status.lines().find(|line| line.starts_with("VmHWM")).unwrap();
         line.split_whitespace().nth(1).unwrap().parse::<f64>().unwrap() / 1_024.0
     }
 
-    /// The CPU time of all its threads so far, in user and kernel mode.
-    pub(crate) fn cpu_s(&self) -> f64 {
+    fn cpu_s(&self) -> f64 {
         let stat = std::fs::read_to_string(format!("/proc/{}/stat", self.0.id())).unwrap();
         let ticks = stat.rsplit_once(')').unwrap().1.split_whitespace().skip(11).take(2);
         let ticks: f64 = ticks.map(|ticks| ticks.parse::<f64>().unwrap()).sum();
         ticks / rustix::param::clock_ticks_per_second() as f64
-    }
-}
-
-impl Drop for Process {
-    fn drop(&mut self) {
-        drop(self.0.kill());
-        drop(self.0.wait());
     }
 }
 
@@ -56,13 +52,13 @@ fn part(name: &str, address: SocketAddr) -> Command {
 }
 
 pub(crate) fn free_address() -> SocketAddr {
-    TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap()
+    ([127, 0, 0, 1], free_port()).into()
 }
 
 /// Starts another part of the benchmark, which serves HTTP.
-pub(crate) fn serving(name: &str) -> (Process, SocketAddr) {
+pub(crate) fn serving(name: &str) -> (ChildGuard, SocketAddr) {
     let address = free_address();
-    let process = Process(part(name, address).spawn().unwrap());
+    let process = ChildGuard::spawn(&mut part(name, address));
     wait_until_ready(address);
     (process, address)
 }
@@ -86,12 +82,12 @@ pub(crate) fn started(
     directory: &Path,
     body: &serde_json::Value,
     settings: &[(&str, &str)],
-) -> (Process, SocketAddr) {
+) -> (ChildGuard, SocketAddr) {
     let address = free_address();
     let mut command = usher_command(&binary());
     command.arg("serve").env("USHER_DATA__DIR", directory).env("USHER_HTTP__LISTEN", address.to_string());
     command.envs(settings.iter().copied()).stdout(Stdio::null()).stderr(Stdio::null());
-    let process = Process(command.spawn().unwrap());
+    let process = ChildGuard::spawn(&mut command);
     wait_until_ready(address);
     assert_eq!(operate(address, reqwest::Method::PUT, "", body), 201);
     (process, address)
@@ -99,10 +95,7 @@ pub(crate) fn started(
 
 /// A call of usher without this process's variables, which it would take for settings.
 pub(crate) fn usher_command(binary: &str) -> Command {
-    let mut command = Command::new(binary);
-    for (name, _) in std::env::vars().filter(|(name, _)| name.starts_with("USHER_")) {
-        command.env_remove(name);
-    }
+    let mut command = isolated_command(binary);
     command.env("USHER_AUTH__OPERATOR_KEY", OPERATOR_KEY);
     command
 }
@@ -127,7 +120,8 @@ pub(crate) fn operate(
 
 pub(crate) fn wait_until_ready(address: SocketAddr) {
     let ready = format!("http://{address}/health/ready");
-    wait_until(|| async { reqwest::get(&ready).await.is_ok_and(|answer| answer.status().is_success()) });
+    let is_ready = async || reqwest::get(&ready).await.is_ok_and(|answer| answer.status().is_success());
+    block_on(Wait::up_to(PATIENCE).every_ms(20).until(&ready, is_ready));
 }
 
 /// Waits until the opening of `usher` is open.
@@ -141,11 +135,11 @@ pub(crate) fn wait_until_status(
     patience: Duration,
     is_so: impl Fn(&serde_json::Value) -> bool,
 ) {
-    let (url, is_so) = (&format!("http://{address}/v1/openings/premiere-2026"), &is_so);
-    wait_for(patience, || async move {
-        let Ok(answer) = reqwest::get(url).await else { return false };
+    let url = format!("http://{address}/v1/openings/premiere-2026");
+    block_on(Wait::up_to(patience).every_ms(20).until("the status", async || {
+        let Ok(answer) = reqwest::get(&url).await else { return false };
         answer.json().await.is_ok_and(|status| is_so(&status))
-    });
+    }));
 }
 
 /// A seating plan with rows of 25.
@@ -159,20 +153,6 @@ pub(crate) fn hall(seats: usize) -> serde_json::Value {
 pub(crate) fn tickets(status: &serde_json::Value) -> u64 {
     let states = ["lobby", "waiting", "away", "admitted", "inside", "done", "left", "spent"];
     states.iter().map(|state| status[state].as_u64().unwrap()).sum()
-}
-
-fn wait_until<F: Future<Output = bool>>(is_so: impl Fn() -> F) {
-    wait_for(PATIENCE, is_so);
-}
-
-fn wait_for<F: Future<Output = bool>>(patience: Duration, is_so: impl Fn() -> F) {
-    block_on(async {
-        let begun = Instant::now();
-        while !is_so().await {
-            assert!(begun.elapsed() < patience, "it does not come");
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-    });
 }
 
 pub(crate) fn block_on<T>(future: impl Future<Output = T>) -> T {
