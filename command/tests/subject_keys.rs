@@ -98,7 +98,7 @@ async fn files_keep_the_contract() {
 
 #[tokio::test]
 async fn postgres_keeps_the_contract() {
-    let url = std::env::var("USHER_POSTGRES__URL").expect("run through compose/stack run");
+    let url = usher_testing::stack_env("USHER_POSTGRES__URL");
     let pool = PgPool::connect(&url).await.unwrap();
     let tables = include_str!("../../migrations/0003_subject_keys.sql");
     sqlx::raw_sql(tables).execute(&pool).await.unwrap();

@@ -17,7 +17,7 @@ use usher_events::ids::OpeningId;
 use usher_log::simulated::SimulatedLog;
 
 use crate::http::calls::{Call, OPERATOR, post, visitor};
-use crate::http::instance::{Instance, PARTITIONS, until, writer_config};
+use crate::http::instance::{Instance, PARTITIONS, WAIT, writer_config};
 use crate::http::scenes::{CONCERT, admit, confirm, enter, hold, join, opening, present, schedule};
 
 /// How long a forwarder waits in these tests.
@@ -73,7 +73,7 @@ impl Instance {
     /// Waits until this instance knows that another one owns the concert.
     pub(crate) async fn sees_another_owner(&self) {
         let (writers, concert) = (self.writers(), OpeningId::new("concert").unwrap());
-        until(|| matches!(writers.owner(&concert), Owner::Other(_))).await;
+        WAIT.until("the other owner", async || matches!(writers.owner(&concert), Owner::Other(_))).await;
     }
 }
 
@@ -278,7 +278,7 @@ async fn asked_of_a_bad_owner(address: &str, timeout: Duration) {
 async fn an_owner_that_does_not_answer_leaves_the_outcome_unknown() {
     let (address, connections) = bad_owner(false).await;
     asked_of_a_bad_owner(&address, Duration::from_millis(300)).await;
-    until(|| connections.load(Ordering::SeqCst) > 0).await;
+    WAIT.until("a connection", async || connections.load(Ordering::SeqCst) > 0).await;
     assert_eq!(connections.load(Ordering::SeqCst), 1, "it is never sent again");
 }
 
@@ -299,7 +299,7 @@ async fn nobody_waits_for_an_owner_that_was_replaced() {
     other.sees_another_owner().await;
     let router = other.router.clone();
     let sent = tokio::spawn(tower::ServiceExt::oneshot(router, join(&visitor('a')).request()));
-    until(|| requests.load(Ordering::SeqCst) > 0).await;
+    WAIT.until("a request", async || requests.load(Ordering::SeqCst) > 0).await;
     other.own_everything().await;
     let answer = tokio::time::timeout(PATIENCE, sent).await.expect("the takeover ends the wait");
     crate::http::instance::read(answer.unwrap().unwrap()).await.problem(503, "outcome-unknown");

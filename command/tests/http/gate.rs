@@ -17,12 +17,14 @@ use usher_command::http::{CommandState, Forwarder, JoinRateLimits, gate};
 use usher_http::auth::Keys;
 use usher_http::peer::Peer;
 use usher_log::simulated::SimulatedLog;
+use usher_testing::Wait;
 
 use crate::http::forwarding::at;
 use crate::http::instance::{Instance, PARTITIONS, passes, writer_config};
 use crate::http::scenes::{opening, schedule};
 
 const PATIENCE: Duration = Duration::from_secs(120);
+const WAIT: Wait = Wait::up_to(PATIENCE).every_ms(20);
 
 fn gate_of(instance: &Instance, api: &Router) -> Router {
     let site = json!({
@@ -54,18 +56,6 @@ async fn ask(gate: &Router, route: &str, cookie: &str, target: &str) -> Response
     gate.clone().oneshot(request.body(Body::empty()).unwrap()).await.unwrap()
 }
 
-async fn eventually<T>(look: impl AsyncFn() -> Option<T>) -> T {
-    let looking = async {
-        loop {
-            match look().await {
-                Some(found) => return found,
-                None => tokio::time::sleep(Duration::from_millis(20)).await,
-            }
-        }
-    };
-    tokio::time::timeout(PATIENCE, looking).await.expect("this is never so")
-}
-
 #[tokio::test]
 async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_the_visit() {
     let (log, listener) = (SimulatedLog::new(PARTITIONS), TcpListener::bind("127.0.0.1:0").await.unwrap());
@@ -90,7 +80,7 @@ async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_
 
     // Until the opening has opened, visitors are sent to the waiting room.
     let probe = format!("usher_shop_probe={}", "A".repeat(43));
-    let entered = eventually(async || {
+    let entered = WAIT.until("a session", async || {
         let response = ask(&at_other, "start?return=/films", &probe, "").await;
         response.headers().contains_key(SET_COOKIE).then_some(response)
     });
@@ -103,7 +93,7 @@ async fn another_instance_joins_with_the_visitors_address_and_relays_the_end_of_
     assert_eq!(ask(&at_owner, "auth-request", cookie, "/films").await.status(), 204);
     assert_eq!(ask(&at_other, "auth-request", cookie, "/thanks").await.status(), 204);
     for gate in [&at_owner, &at_other] {
-        eventually(async || (ask(gate, "auth-request", cookie, "/").await.status() == 401).then_some(()))
-            .await;
+        let refused = async || ask(gate, "auth-request", cookie, "/").await.status() == 401;
+        WAIT.until("the session to end", refused).await;
     }
 }

@@ -4,7 +4,7 @@ use futures::future::join_all;
 
 use crate::http::calls::visitor;
 use crate::http::forwarding::serve;
-use crate::http::instance::{PARTITIONS, until};
+use crate::http::instance::{PARTITIONS, WAIT};
 use crate::http::scenes::{crowd_joins, join, present};
 
 #[tokio::test]
@@ -33,7 +33,7 @@ async fn no_join_or_heartbeat_fails_on_any_instance_while_a_partition_moves() {
         }
     }));
     sale.await;
-    until(|| new.writers().owned() == PARTITIONS as usize).await;
+    WAIT.until("the handover", async || new.writers().owned() == PARTITIONS as usize).await;
     assert_eq!(old.send(&join(&visitor('c'))).await.expect(201)["number"], 603);
 }
 

@@ -1,6 +1,7 @@
 //! Holding seats, extending and releasing.
 
 use serde_json::{Value, json};
+use usher_testing::Wait;
 
 use crate::http::calls::{OPERATOR, OTHER_OPERATOR, id, put};
 use crate::http::instance::Instance;
@@ -68,11 +69,8 @@ async fn a_seat_that_is_sold_later_is_blocked_until_then() {
     instance.open_with(later).await;
     let [a] = instance.let_in(['a']).await;
     instance.refused(hold(1, &a, &["G3"])).await.problem(409, "seats-taken");
-    let begun = std::time::Instant::now();
-    while instance.send(&hold(2, &a, &["G2"])).await.status != 201 {
-        assert!(begun.elapsed().as_secs() < 30, "G2 is not sold");
-        tokio::time::sleep(std::time::Duration::from_millis(50)).await;
-    }
+    let held = async || instance.send(&hold(2, &a, &["G2"])).await.status == 201;
+    Wait::up_to(std::time::Duration::from_secs(30)).until("G2 to go on sale", held).await;
 }
 
 #[tokio::test]

@@ -23,6 +23,7 @@ use usher_http::receipt::ReceiptKeys;
 use usher_http::server::{Gate, layered};
 use usher_log::Log;
 use usher_log::embedded::EmbeddedLog;
+use usher_testing::Wait;
 
 use crate::http::calls::{Answer, Call, MERCHANT, OPERATOR, OTHER_OPERATOR};
 use crate::http::openapi::check;
@@ -133,7 +134,7 @@ impl Instance {
     pub(crate) async fn own_everything(&self) {
         self.threads().want(&(0..PARTITIONS).collect::<Vec<_>>());
         let writers = self.writers();
-        until(|| writers.owned() == PARTITIONS as usize).await;
+        WAIT.until("ownership", async || writers.owned() == PARTITIONS as usize).await;
     }
 
     /// The consumer group assigns it these partitions.
@@ -203,15 +204,7 @@ pub(crate) async fn read(response: axum::response::Response) -> Answer {
     Answer { status: head.status.as_u16(), headers: head.headers, body }
 }
 
-/// Waits until something is so.
-pub(crate) async fn until(is_so: impl Fn() -> bool) {
-    let waiting = async {
-        while !is_so() {
-            tokio::time::sleep(Duration::from_millis(2)).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(120), waiting).await.expect("this is never so");
-}
+pub(crate) const WAIT: Wait = Wait::DEFAULT.every_ms(2);
 
 fn embedded(directory: &Path) -> Arc<dyn Log> {
     Arc::new(EmbeddedLog::open(&directory.join("log.usher"), PARTITIONS).unwrap())

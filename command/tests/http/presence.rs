@@ -10,6 +10,7 @@ use futures::future::join_all;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use usher_log::simulated::SimulatedLog;
+use usher_testing::Wait;
 
 use crate::http::calls::{Call, OPERATOR, Visitor, post, visitor};
 use crate::http::forwarding::{TIMEOUT, at, owner_and_other, refusing_address};
@@ -26,26 +27,18 @@ async fn fast() -> Instance {
     instance
 }
 
+const WAIT: Wait = Wait::up_to(Duration::from_secs(20)).every_ms(5);
+
 impl Instance {
     /// Says that the visitor is there until the log says that they are `state`.
     async fn present_until(&self, visitor: &Visitor, state: &str) {
-        let beating = async {
-            while self.send(&present(visitor)).await.expect(200)["state"] != state {
-                tokio::time::sleep(Duration::from_millis(5)).await;
-            }
-        };
-        tokio::time::timeout(Duration::from_secs(20), beating).await.expect("it never becomes so");
+        WAIT.until(state, async || self.send(&present(visitor)).await.expect(200)["state"] == state).await;
     }
 
     /// Waits until something more is in the log.
     pub(crate) async fn grows(&self) {
         let before = self.records().await;
-        let growing = async {
-            while self.records().await == before {
-                tokio::time::sleep(Duration::from_millis(5)).await;
-            }
-        };
-        tokio::time::timeout(Duration::from_secs(20), growing).await.expect("nothing happens");
+        WAIT.until("a new record", async || self.records().await != before).await;
     }
 }
 

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::{join_all, try_join_all};
-use sqlx::postgres::PgConnectOptions;
 use sqlx::{AssertSqlSafe, PgPool};
 use tempfile::TempDir;
 use usher_command::writer::{
@@ -17,6 +16,7 @@ use usher_events::time::Timestamp;
 use usher_log::Log;
 use usher_log::simulated::SimulatedLog;
 use usher_opening::{Command, schedule_id};
+use usher_testing::{Wait, create_database, stack_env};
 use uuid::Uuid;
 
 use crate::writer::asks::{join, keys, request, schedule_at};
@@ -32,10 +32,8 @@ async fn run(database: &PgPool, sql: &str) {
 }
 
 async fn empty_database() -> PgPool {
-    let url = std::env::var("USHER_POSTGRES__URL").expect("run through compose/stack run");
     let name = format!("snapshots_{}", Uuid::new_v4().simple());
-    run(&PgPool::connect(&url).await.unwrap(), &format!("CREATE DATABASE {name}")).await;
-    PgPool::connect_with(url.parse::<PgConnectOptions>().unwrap().database(&name)).await.unwrap()
+    PgPool::connect(&create_database(&stack_env("USHER_POSTGRES__URL"), &name).await).await.unwrap()
 }
 
 async fn database() -> PgPool {
@@ -301,12 +299,8 @@ async fn a_running_instance_uploads_the_snapshots_of_its_writers() {
     let instance = sales.instance(&database);
     tokio::spawn(instance.shared.clone().keep_uploading());
     let sales = sales.restart(Some(instance.local.clone())).await;
-    let uploaded = async {
-        while sales.download(&database).await.is_none() {
-            tokio::time::sleep(Duration::from_millis(100)).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(60), uploaded).await.unwrap();
+    let uploaded = async || sales.download(&database).await.is_some();
+    Wait::up_to(Duration::from_secs(60)).every_ms(100).until("the upload", uploaded).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -16,6 +16,7 @@ use usher_log::embedded::EmbeddedLog;
 use usher_log::partition::partition_of;
 use usher_log::simulated::SimulatedLog;
 use usher_opening::{Command, Refusal};
+use usher_testing::Wait;
 
 use crate::writer::asks::{enter, join, keys, message, opening, request, schedule_at, ticket};
 
@@ -262,9 +263,7 @@ async fn an_instance_starts_with_whatever_is_left_of_its_snapshots() {
         let threads = started(config, &log).await;
         let again = ask(&threads.writers(), join(1), 1).await;
         assert!(matches!(again, Reply::Done { created: false, .. }), "{left}: {again:?}");
-        while !file.exists() {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
+        Wait::DEFAULT.every_ms(5).until("the snapshot", async || file.exists()).await;
         tokio::task::spawn_blocking(move || threads.stop()).await.unwrap();
     }
 }

@@ -4,10 +4,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use usher_query::QueryConfig;
+use usher_testing::Wait;
 
 use crate::calls::get;
 use crate::happenings::*;
-use crate::world::{PREMIERE, World, config, partition, until};
+use crate::world::{PREMIERE, World, config, partition};
+
+const WAIT: Wait = Wait::up_to(std::time::Duration::from_secs(20)).every_ms(2);
 
 fn next(as_of: &str) -> String {
     let (partition, position) = as_of.split_once('.').unwrap();
@@ -22,7 +25,7 @@ async fn who_saw_more_than_the_view_has_waits_for_it() {
     let (asking, call) = (Arc::clone(&world), get(path.clone()));
     let asked = tokio::spawn(async move { asking.send(&call).await });
     // It listens: the announcement will be its own.
-    until(async || world.announcer.listeners() > 1).await;
+    WAIT.until("a listener", async || world.announcer.listeners() > 1).await;
     assert!(!asked.is_finished());
     world.happen("premiere", [joined(ANN, None)]).await;
     assert_eq!(asked.await.unwrap().expect(200)["as_of"], next(&as_of));
@@ -92,7 +95,7 @@ async fn one_more_than_may_wait_is_503_at_once() {
             tokio::spawn(async move { world.send(&call).await })
         })
         .collect();
-    until(async || asked.iter().any(|asked| asked.is_finished())).await;
+    WAIT.until("a response", async || asked.iter().any(|asked| asked.is_finished())).await;
     let refused = asked.iter().position(|asked| asked.is_finished()).unwrap();
     asked.swap_remove(refused).await.unwrap().problem(503, "view-behind");
     assert!(asked.iter().all(|asked| !asked.is_finished()));
@@ -116,6 +119,6 @@ async fn a_view_that_is_filled_again_says_so_instead_of_answering_from_the_past(
     }
     world.happen("premiere", [joined(ANN, None), joined(BEN, None)]).await;
     for path in &asked {
-        until(async || world.send(&get(path.as_str())).await.status == 200).await;
+        WAIT.until("status 200", async || world.send(&get(path.as_str())).await.status == 200).await;
     }
 }

@@ -1,8 +1,7 @@
 //! What everyone may keep: tags, 304, and how long.
 
-use std::time::{Duration, Instant};
-
 use usher_events::event::*;
+use usher_testing::until;
 
 use crate::calls::get;
 use crate::happenings::*;
@@ -36,11 +35,7 @@ async fn another_moment_is_no_other_status() {
     let world = World::after(holds(ANN)).await;
     for path in [PREMIERE, "/v1/openings"] {
         let first = world.send(&get(path)).await;
-        let begun = Instant::now();
-        while world.send(&get(path)).await.bytes == first.bytes {
-            assert!(begun.elapsed() < Duration::from_secs(120), "the clock of {path} stands still");
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
+        until("a later clock", async || world.send(&get(path)).await.bytes != first.bytes).await;
         let again = get(path).header("if-none-match", first.header("etag"));
         assert_eq!(world.send(&again).await.status, 304, "{path}");
     }

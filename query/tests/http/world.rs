@@ -229,16 +229,6 @@ pub(crate) fn partition(opening: &str) -> Partition {
     partition_of(&OpeningId::new(opening).unwrap(), PARTITIONS)
 }
 
-/// Waits until something is so.
-pub(crate) async fn until<F: Future<Output = bool>>(mut is_so: impl FnMut() -> F) {
-    let waiting = async {
-        while !is_so().await {
-            tokio::time::sleep(Duration::from_millis(2)).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_secs(20), waiting).await.expect("this is never so");
-}
-
 fn keys() -> Keys {
     let key = |name, kind, text: &str| Keys::hashed(name, kind, &SecretString::from(text)).unwrap();
     Keys::new(vec![

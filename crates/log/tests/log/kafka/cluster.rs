@@ -1,14 +1,13 @@
 //! Brokers that a test may kill: a stack of its own.
 
-use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::path::Path;
 use std::sync::{Arc, Weak};
 
 use rdkafka::ClientConfig;
 use rdkafka::consumer::{BaseConsumer, Consumer};
-use tempfile::TempDir;
 use tokio::sync::{Mutex, MutexGuard};
 use usher_log::kafka::KafkaConfig;
+use usher_testing::{Stack, send_signal};
 
 use super::test_topics::{PATIENCE, config};
 
@@ -16,37 +15,6 @@ use super::test_topics::{PATIENCE, config};
 static TURN: Mutex<()> = Mutex::const_new(());
 /// The single broker. It lives while a test uses it or waits for it.
 static SINGLE: std::sync::Mutex<Weak<Stack>> = std::sync::Mutex::new(Weak::new());
-
-/// The directory of a stack, which is taken down on drop.
-struct Stack(TempDir);
-
-impl Stack {
-    fn new() -> Arc<Self> {
-        Arc::new(Self(tempfile::tempdir().unwrap()))
-    }
-
-    /// The stack removes its directory; the one around it is ours.
-    fn path(&self) -> PathBuf {
-        self.0.path().join("stack")
-    }
-
-    fn run(&self, arguments: &[&str]) {
-        let script = std::env::var("USHER_STACK")
-            .expect("USHER_STACK is not set: run this through `compose/stack run -- cargo test`");
-        let mut command = Command::new(script);
-        command.args(arguments).env("USHER_STACK_DIR", self.path()).stdin(Stdio::null());
-        let ended = command.status().expect("the stack's script can be run");
-        assert!(ended.success(), "stack {arguments:?}: {ended}");
-    }
-}
-
-impl Drop for Stack {
-    fn drop(&mut self) {
-        if self.path().exists() {
-            self.run(&["down"]);
-        }
-    }
-}
 
 /// Exclusive use of running brokers.
 pub(crate) struct Cluster {
@@ -60,7 +28,7 @@ impl Cluster {
     pub(crate) async fn single() -> Self {
         let stack = {
             let mut single = SINGLE.lock().unwrap();
-            let stack = single.upgrade().unwrap_or_else(Stack::new);
+            let stack = single.upgrade().unwrap_or_else(|| Arc::new(Stack::empty()));
             *single = Arc::downgrade(&stack);
             stack
         };
@@ -69,15 +37,14 @@ impl Cluster {
 
     /// Three new brokers.
     pub(crate) async fn of_three() -> Self {
-        Self::start(Stack::new(), "3").await
+        Self::start(Arc::new(Stack::empty()), "3").await
     }
 
     async fn start(stack: Arc<Stack>, count: &str) -> Self {
         let turn = TURN.lock().await;
-        stack.run(&["up", "--only", "kafka", "--brokers", count]);
-        let addresses = std::fs::read_to_string(stack.path().join("env")).unwrap();
-        let brokers = addresses.lines().find_map(|line| line.strip_prefix("export USHER_KAFKA__BROKERS="));
-        Self { stack, brokers: brokers.unwrap().replace('\\', ""), _turn: turn }
+        stack.call(&["up", "--only", "kafka", "--brokers", count]);
+        let [brokers, ..] = stack.addresses();
+        Self { stack, brokers, _turn: turn }
     }
 
     pub(crate) fn config(&self, partitions: u32) -> KafkaConfig {
@@ -91,19 +58,18 @@ impl Cluster {
     }
 
     pub(crate) fn kill(&self, broker: i32) {
-        self.stack.run(&["kill-broker", &broker.to_string()]);
+        self.stack.call(&["kill-broker", &broker.to_string()]);
     }
 
     /// Starts a broker again that was killed, and waits until it serves.
     pub(crate) fn start_again(&self, broker: i32) {
-        self.stack.run(&["start-broker", &broker.to_string()]);
+        self.stack.call(&["start-broker", &broker.to_string()]);
     }
 
     /// Sends a signal to one of the brokers that this cluster started.
     pub(crate) fn signal(&self, broker: i32, signal: &str) {
         let pid = process(&self.stack.path().join(format!("kafka-{broker}/pid")));
-        let sent = Command::new("kill").args(["-s", signal, &pid]).status().unwrap();
-        assert!(sent.success());
+        send_signal(&pid, signal);
     }
 }
 

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, Write};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use tokio::sync::watch;
 use usher_events::formats;
 use usher_log::Partition;
 use usher_log::kafka::{KafkaConfig, Members, Suggestions};
+use usher_testing::ChildGuard;
 
 use super::test_topics::{PATIENCE, Reports, TestTopics, record};
 
@@ -168,7 +169,9 @@ async fn each_member_knows_what_the_oldest_of_them_reads() {
 const MEMBER: &str = "USHER_TEST_MEMBER";
 
 /// A member of the group in a process of its own, which is killed at the end.
-struct OtherProcess(Child);
+struct OtherProcess {
+    _child: ChildGuard,
+}
 
 impl OtherProcess {
     /// Returns once it has been suggested something.
@@ -183,14 +186,7 @@ impl OtherProcess {
         let mut lines = BufReader::new(child.stdout.take().unwrap()).lines();
         let spoke = lines.any(|line| line.unwrap().contains("this member is suggested 3"));
         assert!(spoke, "the other process ended before it was suggested anything");
-        Self(child)
-    }
-}
-
-impl Drop for OtherProcess {
-    fn drop(&mut self) {
-        self.0.kill().unwrap();
-        self.0.wait().unwrap();
+        Self { _child: ChildGuard(child) }
     }
 }
 

@@ -18,8 +18,7 @@ pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
 /// Where the stack's brokers are.
 pub(crate) fn brokers() -> String {
-    std::env::var("USHER_KAFKA__BROKERS")
-        .expect("USHER_KAFKA__BROKERS is not set: run this through `compose/stack run -- cargo test`")
+    usher_testing::stack_env("USHER_KAFKA__BROKERS")
 }
 
 /// A configuration whose topics are nobody else's; they are not made yet.
