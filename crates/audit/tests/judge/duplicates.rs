@@ -3,30 +3,29 @@
 use usher_audit::referee::{Duplicate, Fact, Referee};
 use usher_events::ids::{OpeningId, Ticket};
 use usher_opening::{Command, ShowingPatch};
+use usher_testing::sale::{OPENS, ScriptedSale, evening, shop, staff};
 
-use crate::house::{House, OPENS, evening, shop, staff};
-
-fn identify(house: &mut House, id: &str) {
+fn identify(house: &mut ScriptedSale, id: &str) {
     let patch = ShowingPatch { external_id: Some(Some(id.to_owned())), ..ShowingPatch::default() };
-    house.ask(staff(), Command::ChangeShowing { showing: evening(), patch });
+    house.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
 }
 
 /// Books `seats` at `from`, gets its external id only then, and cancels them at `until`.
-fn sale(id: &str, seats: &str, from: i64, until: Option<i64>) -> House {
-    let mut house = House::new(serde_json::json!({}));
-    house.at(from);
+fn sale(id: &str, seats: &str, from: i64, until: Option<i64>) -> ScriptedSale {
+    let mut house = ScriptedSale::new(serde_json::json!({}));
+    house.advance_to(from);
     let hold = house.hold(Ticket::HOUSE, seats);
     let booking = house.pay(hold, "p-1");
     identify(&mut house, id);
     if let Some(until) = until {
-        house.at(until);
-        house.ask(shop(), Command::Cancel { booking, seat: None });
+        house.advance_to(until);
+        house.submit(shop(), Command::Cancel { booking, seat: None });
     }
     house
 }
 
 /// Each opening is in a partition of its own, which is read to its end before the next.
-fn duplicates(openings: [(&str, &House); 2]) -> Vec<Duplicate> {
+fn duplicates(openings: [(&str, &ScriptedSale); 2]) -> Vec<Duplicate> {
     let mut referee = Referee::default();
     for (partition, (opening, house)) in (0..).zip(openings) {
         let opening = OpeningId::new(opening).unwrap();
@@ -42,7 +41,7 @@ fn duplicates(openings: [(&str, &House); 2]) -> Vec<Duplicate> {
 fn a_shared_id_is_reported_and_a_seat_counts_as_sold_twice_only_while_both_have_it() {
     let first = sale("x", "A1 A2", 10, Some(30));
     let mut second = sale("x", "A1", 20, None);
-    second.at(30);
+    second.advance_to(30);
     let hold = second.hold(Ticket::HOUSE, "A2");
     second.pay(hold, "p-2");
     let showings =
@@ -63,6 +62,6 @@ fn a_cancelled_showing_may_be_replaced() {
     let found = duplicates([("one", &first), ("two", &second)]);
     assert_eq!(found.iter().map(|it| it.double_bookings.len()).collect::<Vec<_>>(), [0]);
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    first.ask(staff(), Command::ChangeShowing { showing: evening(), patch });
+    first.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
     assert_eq!(duplicates([("one", &first), ("two", &second)]), []);
 }

@@ -7,13 +7,13 @@ use usher_events::ids::{
     Actor, AdmissionId, BookingId, CheckInId, ExtensionId, HoldId, PaymentId, RefundId, Ticket,
 };
 use usher_opening::{Arrival, Command, ShowingPatch};
+use usher_testing::sale::{OPENS, ScriptedSale, evening, seats, shop, staff};
 
 use crate::history;
-use crate::house::{House, OPENS, evening, seats, shop, staff};
 
 /// At 20:00:10, number 1 holds A1 for a minute. Number 2 waits for the only slot.
 struct Scene {
-    house: House,
+    house: ScriptedSale,
     one: Ticket,
     two: Ticket,
     hold: HoldId,
@@ -21,24 +21,25 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
-        let mut house =
-            House::new(json!({"capacity": 1, "enter_within_s": 30, "stay_for_s": 120, "hold_for_s": 60,
-            "max_seats": 2, "late_payment_grace_s": 20, "max_payment_s": 172_800}));
-        house.at(5);
+        let mut house = ScriptedSale::new(
+            json!({"capacity": 1, "enter_within_s": 30, "stay_for_s": 120, "hold_for_s": 60,
+            "max_seats": 2, "late_payment_grace_s": 20, "max_payment_s": 172_800}),
+        );
+        house.advance_to(5);
         let (one, two) = (house.join(1), house.join(2));
-        house.at(10);
+        house.advance_to(10);
         house.enter(one);
         let hold = house.hold(one, "A1");
         Self { house, one, two, hold }
     }
 
     fn at(&mut self, seconds: i64) -> &mut Self {
-        self.house.at(seconds);
+        self.house.advance_to(seconds);
         self
     }
 
     fn ask(&mut self, actor: Actor, command: Command) -> &mut Self {
-        self.house.ask(actor, command);
+        self.house.submit(actor, command);
         self
     }
 
@@ -103,7 +104,7 @@ fn check<T>(stories: &[usize], phrases: &[&str], play: impl FnOnce(&mut Scene) -
 
 #[test]
 fn a_hold_ends_with_its_true_cause() {
-    check(ONE_AND_SEAT, &["no booking was confirmed by 20:01:10"], |s| s.house.at(80));
+    check(ONE_AND_SEAT, &["no booking was confirmed by 20:01:10"], |s| s.house.advance_to(80));
     check(ONE_AND_SEAT, &["The visitor extended the hold until 20:02:10", "confirmed by 20:02:10"], |s| {
         s.extend().at(140);
     });
@@ -143,7 +144,7 @@ fn a_hold_ends_with_its_true_cause() {
         s.cancel_showing(true).at(11);
     });
     check(ONE_AND_SEAT, &["no booking was confirmed by 20:01:10"], |s| {
-        s.ask(staff(), Command::Close).house.at(80)
+        s.ask(staff(), Command::Close).house.advance_to(80)
     });
     check(
         SEAT,
@@ -230,12 +231,12 @@ fn a_wait_ends_with_its_true_cause() {
     });
     check(TWO, &["Was admitted", "not admitted again after returning. The sale closed", "!never"], |s| {
         s.pay();
-        s.at(50).ask(staff(), Command::Pause).house.come_back(&[Ticket::of_secret(&[2; 32])]);
+        s.at(50).ask(staff(), Command::Pause).house.mark_returned(&[Ticket::of_secret(&[2; 32])]);
         s.at(60).ask(staff(), Command::Close);
     });
     check(TWO, &["lost the place after 2 missed admissions", "!never"], |s| {
         s.pay();
-        s.at(50).house.come_back(&[Ticket::of_secret(&[2; 32])]);
+        s.at(50).house.mark_returned(&[Ticket::of_secret(&[2; 32])]);
         s.at(100);
     });
     check(TWO, &["The sale had closed before the time to enter ran out", "!Did not enter"], |s| {
@@ -319,11 +320,11 @@ fn a_booking_names_only_the_changed_rules_that_it_needed() {
 #[test]
 fn a_takeover_is_an_outage_only_while_somebody_could_be_affected() {
     // The writer changes at `second`, and the next event comes 5 s later. Returns the outages in seconds.
-    let outages = |house: &mut House, second: i64| {
+    let outages = |house: &mut ScriptedSale, second: i64| {
         house.now.0 = OPENS.0 + second * 1_000;
         house.take_over();
-        house.at(second + 5);
-        house.ask(staff(), Command::SetMessage { message: Some("hello".to_owned()) });
+        house.advance_to(second + 5);
+        house.submit(staff(), Command::SetMessage { message: Some("hello".to_owned()) });
         let seconds = |at: usher_events::time::Timestamp| at.ms_since(OPENS) / 1_000;
         Vec::from_iter(history(&house.log).outages.iter().map(|(from, to)| (seconds(*from), seconds(*to))))
     };
@@ -339,7 +340,7 @@ fn a_takeover_is_an_outage_only_while_somebody_could_be_affected() {
         );
     }
     for (second, expected) in [(-2, vec![]), (40, vec![(0, 40)])] {
-        let mut house = House::new(json!({}));
+        let mut house = ScriptedSale::new(json!({}));
         house.join(1);
         assert_eq!(outages(&mut house, second), expected, "with a lobby");
     }

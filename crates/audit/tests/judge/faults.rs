@@ -6,9 +6,9 @@ use usher_audit::referee::Rule;
 use usher_audit::told::Head;
 use usher_log::record::StoredRecord;
 use usher_log::tenure::named;
+use usher_testing::sale::{OPENS, ScriptedSale, rechain};
+use usher_testing::small_sale::small_sale;
 
-use crate::house::{House, seal};
-use crate::small::played;
 use crate::{broken, judged};
 
 /// Changes the event of this type that comes `nth`, from 0, and says so to nobody.
@@ -29,20 +29,20 @@ pub(crate) fn change(log: &mut [StoredRecord], kind: &str, nth: usize, change: i
 
 /// What is found when one event says something else, and the log was chained anew.
 fn rewritten(kind: &str, nth: usize, how: impl FnOnce(&mut Value)) -> (Vec<Rule>, String) {
-    let mut log = played().log;
+    let mut log = small_sale().log;
     change(&mut log, kind, nth, how);
-    seal(&mut log);
+    rechain(&mut log);
     broken(&log)
 }
 
 #[test]
 fn the_opening_as_it_was_keeps_every_rule() {
-    assert_eq!(broken(&played().log), (vec![], String::new()));
+    assert_eq!(broken(&small_sale().log), (vec![], String::new()));
 }
 
 #[test]
 fn a_changed_byte_is_found_where_it_stands() {
-    let mut log = played().log;
+    let mut log = small_sale().log;
     change(&mut log, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
     let (rules, said) = broken(&log);
     assert_eq!(rules, [Rule::Unchanged]);
@@ -51,7 +51,7 @@ fn a_changed_byte_is_found_where_it_stands() {
 
 #[test]
 fn a_removed_record_is_found_whether_or_not_the_others_close_ranks() {
-    let mut log = played().log;
+    let mut log = small_sale().log;
     let removed = log.remove(9);
     let missing = judged(&log).err().unwrap();
     assert!(matches!(missing, Fault::Missing { from: 9, .. }), "{missing}");
@@ -66,7 +66,7 @@ fn a_removed_record_is_found_whether_or_not_the_others_close_ranks() {
 
 #[test]
 fn a_log_that_is_rewritten_or_cut_off_after_somebody_was_told_of_it_is_found_out() {
-    let log = played().log;
+    let log = small_sale().log;
     let told: Vec<Head> = judged(&log[..log.len() - 4]).unwrap().heads().collect();
     let judged_again = |log: &[StoredRecord]| {
         let mut judge = Judge::new(None, Vec::new());
@@ -78,7 +78,7 @@ fn a_log_that_is_rewritten_or_cut_off_after_somebody_was_told_of_it_is_found_out
     assert_eq!(judged_again(&log), None);
     let mut other = log.clone();
     change(&mut other, "BookingConfirmed", 0, |event| event["payment_reference"] = json!("p-9"));
-    seal(&mut other);
+    rechain(&mut other);
     assert_eq!(broken(&other), (vec![], String::new()), "the log alone does not show it");
     assert!(judged_again(&other).unwrap().ends_with("the log was rewritten"));
     let cut_off = judged_again(&log[..log.len() - 9]).unwrap();
@@ -87,8 +87,8 @@ fn a_log_that_is_rewritten_or_cut_off_after_somebody_was_told_of_it_is_found_out
 
 #[test]
 fn a_replaced_writer_that_is_obeyed_is_found_and_named() {
-    let mut house = House::new(json!({}));
-    house.at(-60);
+    let mut house = ScriptedSale::new(json!({}));
+    house.advance_to(-60);
     for who in 1..=3 {
         house.join(who);
     }
@@ -137,12 +137,12 @@ fn a_number_out_of_turn_is_found() {
 
 #[test]
 fn an_overtaking_is_found() {
-    let mut log = played().log;
-    let tickets = played().tickets;
+    let mut log = small_sale().log;
+    let tickets = small_sale().tickets;
     change(&mut log, "VisitorsAdmitted", 0, |event| {
         event["admitted"] = json!([{"ticket": tickets[3], "number": 4}, {"ticket": tickets[0], "number": 1}]);
     });
-    seal(&mut log);
+    rechain(&mut log);
     let (rules, said) = broken(&log);
     assert!(rules.contains(&Rule::Order) && said.contains("number 4 was admitted before 1"), "{said}");
 }
@@ -155,7 +155,7 @@ fn one_too_many_in_the_seat_window_is_found() {
 
 #[test]
 fn who_comes_in_uncalled_is_found() {
-    let tickets = played().tickets;
+    let tickets = small_sale().tickets;
     let (rules, said) = rewritten("VisitorEntered", 0, |event| event["ticket"] = json!(tickets[3]));
     assert!(rules.contains(&Rule::Entry) && said.contains("entered while it was waiting"), "{said}");
 }
@@ -183,7 +183,7 @@ fn a_payment_that_is_settled_twice_is_found() {
 
 #[test]
 fn a_hold_that_ends_too_early_is_found() {
-    let later = crate::house::OPENS.plus_s(101).0;
+    let later = OPENS.plus_s(101).0;
     let (rules, said) = rewritten("SeatsHeld", 1, |event| event["expires_at"] = json!(later));
     assert_eq!(rules, [Rule::Deadlines, Rule::Events], "{said}");
     assert!(said.contains("SeatsHeld has `expires_at` \"2026-12-15T11:01:41Z\", but it must be"), "{said}");
@@ -191,7 +191,7 @@ fn a_hold_that_ends_too_early_is_found() {
 
 #[test]
 fn a_log_without_its_beginning_and_one_of_a_newer_usher_are_told_of() {
-    let log = played().log;
+    let log = small_sale().log;
     let fault = judged(&log[3..]).err().unwrap();
     assert!(matches!(fault, Fault::NoBeginning { offset: 3, .. }), "{fault}");
     let mut newer = log;

@@ -6,12 +6,10 @@
 mod duplicates;
 mod endings;
 mod faults;
-mod house;
 mod protected;
 mod quiet;
 mod report;
 mod report_statements;
-mod small;
 mod staff;
 mod stories;
 mod what_if;

@@ -9,9 +9,9 @@ use usher_events::event::{Event, SourceRule, VisitorsWentAway};
 use usher_events::ids::{Actor, Hash, Source, Ticket};
 use usher_log::record::{StoredRecord, encode};
 use usher_opening::{Command, Joiner, Pseudonyms, ShowingPatch};
+use usher_testing::sale::{OPENS, ScriptedSale, evening, rechain, seats, shop, staff};
 
 use crate::faults::change;
-use crate::house::{House, OPENS, evening, seal, seats, shop, staff};
 use crate::{history, judged};
 
 const SCRIPT: Source = Source([1; 8]);
@@ -23,10 +23,10 @@ fn ticket(who: u8) -> Ticket {
     Ticket([who; 32])
 }
 
-fn join(house: &mut House, who: u8, subject: Option<Hash>, source: Option<Source>) -> Ticket {
+fn join(house: &mut ScriptedSale, who: u8, subject: Option<Hash>, source: Option<Source>) -> Ticket {
     let joiner =
         Joiner { groups: subject.map(|_| Vec::new()), pseudonyms: Some(Pseudonyms { subject, source }) };
-    house.ask(Actor::Visitor(ticket(who)), Command::JoinWith { ticket: ticket(who), joiner });
+    house.submit(Actor::Visitor(ticket(who)), Command::JoinWith { ticket: ticket(who), joiner });
     ticket(who)
 }
 
@@ -43,13 +43,15 @@ fn join(house: &mut House, who: u8, subject: Option<Hash>, source: Option<Source
 /// | 10:00 | the close; the box office then sells A1 |
 fn played() -> Vec<StoredRecord> {
     let phase = json!({"starts_at": OPENS.plus_s(100).to_rfc3339(), "join": "anyone", "max_seats": 5});
-    let mut house = House::new(json!({"capacity": 2, "stay_for_s": 120, "hold_for_s": 60, "max_seats": 4,
+    let mut house = ScriptedSale::new(
+        json!({"capacity": 2, "stay_for_s": 120, "hold_for_s": 60, "max_seats": 4,
         "max_per_source": 1, "max_per_source_after_draw": 2, "only_while_seats_last": true, "return_within_s": 50,
-        "waitlist_enter_within_s": 900, "rejoin": true, "phases": [phase]}));
+        "waitlist_enter_within_s": 900, "rejoin": true, "phases": [phase]}),
+    );
     let ann = join(&mut house, 1, Some(ANN), Some(SCRIPT));
     let early = join(&mut house, 2, None, Some(SCRIPT));
-    house.ask(staff(), Command::Remove { ticket: early, reason: "<b>a bot</b>".to_owned() });
-    house.at(10);
+    house.submit(staff(), Command::Remove { ticket: early, reason: "<b>a bot</b>".to_owned() });
+    house.advance_to(10);
     house.enter(ann);
     let hold = house.hold(ann, "A1 A2");
     let first = house.pay(hold, "p-1");
@@ -57,39 +59,39 @@ fn played() -> Vec<StoredRecord> {
     let [script, _] = [4, 5].map(|who| join(&mut house, who, None, Some(SCRIPT)));
     join(&mut house, 6, Some(BEN), Some(SCRIPT));
     let fan = join(&mut house, 7, None, None);
-    house.at(20);
+    house.advance_to(20);
     [ann, script].into_iter().for_each(|ticket| house.enter(ticket));
     house.hold(script, "A3");
     let hold = house.hold(ann, "A4 A5");
-    house.ask(Actor::Visitor(fan), Command::JoinWaitlist { ticket: fan });
-    house.ask(staff(), Command::RuleSource { source: SCRIPT, rule: SourceRule::Blocked });
-    house.ask(
+    house.submit(Actor::Visitor(fan), Command::JoinWaitlist { ticket: fan });
+    house.submit(staff(), Command::RuleSource { source: SCRIPT, rule: SourceRule::Blocked });
+    house.submit(
         staff(),
         Command::RemoveSource { source: SCRIPT, signed_in: true, reason: "a script".to_owned() },
     );
-    house.at(30);
+    house.advance_to(30);
     house.pay(hold, "p-2");
-    house.at(300);
+    house.advance_to(300);
     house.enter(fan);
     let hold = house.hold(fan, "A3");
     house.pay(hold, "p-3");
     for who in [8, 9] {
         join(&mut house, who, None, Some(SCHOOL));
     }
-    house.ask(staff(), Command::RuleSource { source: SCHOOL, rule: SourceRule::Exempt });
+    house.submit(staff(), Command::RuleSource { source: SCHOOL, rule: SourceRule::Exempt });
     join(&mut house, 10, None, Some(SCHOOL));
-    house.at(310);
+    house.advance_to(310);
     let reason = "resold".to_owned();
-    house.ask(
+    house.submit(
         staff(),
         Command::CancelAndBlock { booking: first, seat: seats("A1").pop(), reason: reason.clone() },
     );
-    house.ask(shop(), Command::Cancel { booking: first, seat: None });
-    house.at(311);
-    house.ask(staff(), Command::BlockSeats { showing: evening(), seats: seats("A2"), reason });
-    house.at(600);
-    house.ask(staff(), Command::Close);
-    house.ask(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A1") });
+    house.submit(shop(), Command::Cancel { booking: first, seat: None });
+    house.advance_to(311);
+    house.submit(staff(), Command::BlockSeats { showing: evening(), seats: seats("A2"), reason });
+    house.advance_to(600);
+    house.submit(staff(), Command::Close);
+    house.submit(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A1") });
     let hold = house.hold(Ticket::HOUSE, "A1");
     house.pay(hold, "p-4");
     house.log
@@ -102,7 +104,7 @@ fn position(log: &[StoredRecord], kind: &str, nth: usize) -> usize {
 
 /// The kinds of violations in a falsified log.
 fn found(mut log: Vec<StoredRecord>) -> Vec<String> {
-    seal(&mut log);
+    rechain(&mut log);
     let judge = judged(&log).unwrap();
     let what = judge.referee.violations().iter().map(|it| name(&json!(it.broken)["what"]));
     what.collect()
@@ -209,15 +211,15 @@ fn skipping_the_waitlist_selling_a_return_at_once_and_selling_after_the_close_ar
 
 #[test]
 fn a_person_whose_showing_was_cancelled_may_rejoin_without_the_policy() {
-    let mut house = House::new(json!({"join": "claim"}));
+    let mut house = ScriptedSale::new(json!({"join": "claim"}));
     let ann = join(&mut house, 1, Some(ANN), None);
-    house.at(10);
+    house.advance_to(10);
     house.enter(ann);
     let hold = house.hold(ann, "A1");
     house.pay(hold, "p-1");
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    house.ask(staff(), Command::ChangeShowing { showing: evening(), patch });
-    house.at(20);
+    house.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
+    house.advance_to(20);
     join(&mut house, 2, Some(ANN), None);
     assert_eq!(found(house.log.clone()), [""; 0]);
     change(&mut house.log, "ShowingChanged", 0, |event| event["showing"]["cancelled"] = json!(false));
@@ -266,9 +268,9 @@ fn the_report_lists_removals_and_source_rules_and_counts_withheld_seats_as_for_s
 
 #[test]
 fn the_report_shows_a_rule_that_staff_switch_off_and_keeps_group_names_as_text() {
-    let mut house = House::new(json!({"max_per_source": 3}));
+    let mut house = ScriptedSale::new(json!({"max_per_source": 3}));
     let patch = json!({"max_per_source": null, "join": "claim", "groups": ["<i>"]});
-    house.ask(staff(), Command::ChangePolicy { patch });
+    house.submit(staff(), Command::ChangePolicy { patch });
     let (history, judge, clock) = (history(&house.log), judged(&house.log).unwrap(), Clock::default());
     let page =
         Report { history: &history, judge: &judge, clock: &clock, language: Language::English, version: "1" }

@@ -5,27 +5,27 @@ use usher_audit::referee::Rule;
 use usher_events::ids::{Actor, Ticket};
 use usher_log::record::StoredRecord;
 use usher_opening::Command;
+use usher_testing::sale::{ScriptedSale, rechain};
 
 use crate::faults::change;
-use crate::house::{House, seal};
 use crate::report_statements::{page, says};
 use crate::{broken, judged};
 
 /// A lobby of 600 with a slot for each, of whom only the first `admitted` are admitted. Writers of
 /// the given `versions` take over in turn before the draw.
 fn log_admitting(admitted: usize, versions: &[&str]) -> Vec<StoredRecord> {
-    let mut house = House::new(json!({"capacity": 600}));
+    let mut house = ScriptedSale::new(json!({"capacity": 600}));
     for visitor in 0..600_u16 {
         let ticket = Ticket::of_secret(&std::array::from_fn(|at| visitor.to_le_bytes()[at % 2]));
-        house.ask(Actor::Visitor(ticket), Command::Join { ticket });
+        house.submit(Actor::Visitor(ticket), Command::Join { ticket });
     }
     versions.iter().for_each(|version| house.take_over_as(version));
-    house.at(10);
+    house.advance_to(10);
     change(&mut house.log, "VisitorsAdmitted", 0, |event| {
         event["admitted"].as_array_mut().unwrap().truncate(admitted);
         event["serving_number"] = json!(admitted);
     });
-    seal(&mut house.log);
+    rechain(&mut house.log);
     house.log
 }
 

@@ -4,8 +4,9 @@ use usher_audit::judge::Judge;
 use usher_audit::report::Report;
 use usher_audit::words::{Clock, Language};
 use usher_log::record::StoredRecord;
+use usher_testing::sale::{OPENS, ScriptedSale, rechain, staff};
+use usher_testing::small_sale::small_sale;
 
-use crate::small::played;
 use crate::{history, judged};
 
 fn page(log: &[StoredRecord], judge: &Judge, language: Language) -> String {
@@ -16,7 +17,7 @@ fn page(log: &[StoredRecord], judge: &Judge, language: Language) -> String {
 
 #[test]
 fn every_figure_is_that_of_the_evening() {
-    let log = played().log;
+    let log = small_sale().log;
     let judge = judged(&log).unwrap();
     let (history, clock) = (history(&log), Clock::new("Asia/Seoul").unwrap());
     let report = Report {
@@ -30,7 +31,7 @@ fn every_figure_is_that_of_the_evening() {
     let figures = report.figures();
     assert_eq!((figures.came, figures.called, figures.entered), (6, 6, 5));
     assert_eq!((figures.seats, figures.sold), (5, 4), "A5 was cancelled");
-    assert_eq!(figures.sold_out_at, Some(crate::house::OPENS.plus_s(120)));
+    assert_eq!(figures.sold_out_at, Some(OPENS.plus_s(120)));
     assert_eq!((figures.payments.count, figures.payments.amounts["KRW"]), (4, 66_000));
     assert_eq!((figures.kept.count, figures.kept.amounts["KRW"]), (3, 44_000));
     assert_eq!((figures.back.count, figures.back.amounts["KRW"]), (2, 22_000), "A5 had no price");
@@ -39,7 +40,7 @@ fn every_figure_is_that_of_the_evening() {
 
 #[test]
 fn the_same_log_and_language_give_the_same_page_which_needs_nothing_else() {
-    let log = played().log;
+    let log = small_sale().log;
     let judge = judged(&log).unwrap();
     let [english, korean] =
         [Language::English, Language::Korean].map(|language| page(&log, &judge, language));
@@ -56,10 +57,10 @@ fn the_same_log_and_language_give_the_same_page_which_needs_nothing_else() {
 
 #[test]
 fn a_broken_rule_is_told_first_with_where_the_log_says_so() {
-    let log = played().log;
+    let log = small_sale().log;
     let mut rewritten = log.clone();
     crate::faults::change(&mut rewritten, "SeatsHeld", 2, |event| event["seats"] = serde_json::json!(["A3"]));
-    crate::house::seal(&mut rewritten);
+    rechain(&mut rewritten);
     let page = page(&log, &judged(&rewritten).unwrap(), Language::English);
     let (verdict, rest) = page.split_once("</h1>").unwrap();
     assert!(verdict.contains(" of 15 rules w"), "{verdict}");
@@ -70,10 +71,10 @@ fn a_broken_rule_is_told_first_with_where_the_log_says_so() {
 
 #[test]
 fn users_text_stays_text() {
-    let mut house = crate::house::House::new(serde_json::json!({}));
+    let mut house = ScriptedSale::new(serde_json::json!({}));
     let message = Some("<script>alert(1)</script> & \"all\"".to_owned());
-    house.ask(crate::house::staff(), usher_opening::Command::SetMessage { message });
-    house.at(1);
+    house.submit(staff(), usher_opening::Command::SetMessage { message });
+    house.advance_to(1);
     let page = page(&house.log, &judged(&house.log).unwrap(), Language::English);
     assert!(page.contains("&lt;script&gt;alert(1)&lt;/script&gt; &amp; &quot;all&quot;"));
     assert!(!page.contains("<script"));

@@ -11,9 +11,10 @@ use usher_audit::words::{Clock, Language};
 use usher_events::ids::{Actor, BookingId, Ticket};
 use usher_log::record::StoredRecord;
 use usher_opening::{Command, ShowingPatch};
+use usher_testing::sale::{OPENS, ScriptedSale, evening, rechain, seats, shop, staff};
+use usher_testing::small_sale::small_sale;
 
 use crate::faults::change;
-use crate::house::{House, OPENS, evening, seal, seats, shop, staff};
 use crate::{history, judged};
 
 const NAME: &str = "Jiwoo";
@@ -43,39 +44,42 @@ pub(crate) fn says(page: &str, sentences: &[&str]) {
 }
 
 /// Joins after the opening, so the queue number is `who`, and enters.
-fn inside(house: &mut House, who: u8) -> Ticket {
+fn inside(house: &mut ScriptedSale, who: u8) -> Ticket {
     let ticket = house.join(who);
-    house.at(i64::from(who) * 10);
+    house.advance_to(i64::from(who) * 10);
     house.enter(ticket);
     ticket
 }
 
 /// The limit is one seat. Number 1 is moved to a blocked seat, number 2 books two seats, staff book one, number 3
 /// is removed, and number 4 takes the seat that number 3 held.
-fn favoured() -> House {
-    let mut house = House::new(json!({"max_seats": 1}));
+fn favoured() -> ScriptedSale {
+    let mut house = ScriptedSale::new(json!({"max_seats": 1}));
     let kim = || staff().because(NAME);
-    house.ask(kim(), Command::SetMessage { message: Some(NAME.to_owned()) });
-    house.ask(kim(), Command::BlockSeats { showing: evening(), seats: seats("A5"), reason: NAME.to_owned() });
-    house.at(1);
+    house.submit(kim(), Command::SetMessage { message: Some(NAME.to_owned()) });
+    house.submit(
+        kim(),
+        Command::BlockSeats { showing: evening(), seats: seats("A5"), reason: NAME.to_owned() },
+    );
+    house.advance_to(1);
     let first = inside(&mut house, 1);
     let hold = house.hold(first, "A1");
     let booking = house.pay(hold, "p-1");
-    house.ask(kim(), Command::UnblockSeats { showing: evening(), seats: seats("A5") });
-    house.at(12);
-    house.ask(kim(), Command::Move { booking, seats: seats("A5"), block: Some(NAME.to_owned()) });
+    house.submit(kim(), Command::UnblockSeats { showing: evening(), seats: seats("A5") });
+    house.advance_to(12);
+    house.submit(kim(), Command::Move { booking, seats: seats("A5"), block: Some(NAME.to_owned()) });
     let second = inside(&mut house, 2);
-    house.ask(kim(), Command::ChangePolicy { patch: json!({"max_seats": 10}) });
+    house.submit(kim(), Command::ChangePolicy { patch: json!({"max_seats": 10}) });
     let hold = house.hold(second, "A2 A3");
     house.pay(hold, "p-2");
-    house.at(21);
-    house.ask(kim(), Command::ChangePolicy { patch: json!({"max_seats": 1}) });
-    house.ask(kim(), Command::UnblockSeats { showing: evening(), seats: seats("A6") });
+    house.advance_to(21);
+    house.submit(kim(), Command::ChangePolicy { patch: json!({"max_seats": 1}) });
+    house.submit(kim(), Command::UnblockSeats { showing: evening(), seats: seats("A6") });
     let hold = house.hold(Ticket::HOUSE, "A6");
     house.pay(hold, "p-3");
     let third = inside(&mut house, 3);
     house.hold(third, "A4");
-    house.ask(kim(), Command::Remove { ticket: third, reason: NAME.to_owned() });
+    house.submit(kim(), Command::Remove { ticket: third, reason: NAME.to_owned() });
     let fourth = inside(&mut house, 4);
     let hold = house.hold(fourth, "A4");
     house.pay(hold, "p-4");
@@ -125,18 +129,18 @@ fn every_kind_of_favouritism_stands_next_to_the_verdict_and_the_promise_is_the_a
 
 #[test]
 fn a_staff_hold_counts_as_a_block_and_many_actions_neither_grow_the_list_nor_share_a_badge() {
-    let mut house = House::new(json!({}));
-    house.at(1);
+    let mut house = ScriptedSale::new(json!({}));
+    house.advance_to(1);
     let friend = inside(&mut house, 1);
     for _ in 0..60 {
-        house.ask(
+        house.submit(
             staff(),
             Command::BlockSeats { showing: evening(), seats: seats("A2"), reason: NAME.to_owned() },
         );
-        house.ask(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A2") });
+        house.submit(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A2") });
     }
     let hold = house.hold(Ticket::HOUSE, "A1");
-    house.ask(staff(), Command::Release { hold, ticket: Ticket::HOUSE });
+    house.submit(staff(), Command::Release { hold, ticket: Ticket::HOUSE });
     house.hold(friend, "A1");
     let page = page(&house.log);
     says(&page, &["61 cases, 61 seats", "11 more not listed.", ">1–121</b>"]);
@@ -150,7 +154,7 @@ fn omitting_reasons_removes_all_free_text_even_from_violations() {
     let mut forged = log.clone();
     let removal = forged.iter_mut().find(|it| it.record.event().unwrap().kind() == "TicketsRemoved").unwrap();
     removal.record.headers.actor = shop().because(NAME).header();
-    seal(&mut forged);
+    rechain(&mut forged);
     with_report(&log, &judged(&forged).unwrap(), Language::English, |report| {
         assert!(!report.figures().held);
         assert!(report.html().contains(NAME) && json!(report.figures()).to_string().contains(NAME));
@@ -163,29 +167,29 @@ fn omitting_reasons_removes_all_free_text_even_from_violations() {
 
 #[test]
 fn refunds_blame_the_buyer_only_for_what_the_buyer_did() {
-    let mut house = House::new(json!({"hold_for_s": 60, "late_payment_grace_s": 0}));
-    house.at(1);
+    let mut house = ScriptedSale::new(json!({"hold_for_s": 60, "late_payment_grace_s": 0}));
+    house.advance_to(1);
     let [booked, paying, removed, released, late] = [1, 2, 3, 4, 5].map(|who| {
         let ticket = house.join(who);
-        house.at(1 + i64::from(who));
+        house.advance_to(1 + i64::from(who));
         house.enter(ticket);
         ticket
     });
     let hold = house.hold(late, "A5");
-    house.at(70);
+    house.advance_to(70);
     house.pay(hold, "late");
     let hold = house.hold(removed, "A3");
-    house.ask(staff(), Command::Remove { ticket: removed, reason: "a bot".to_owned() });
+    house.submit(staff(), Command::Remove { ticket: removed, reason: "a bot".to_owned() });
     house.pay(hold, "removed");
     let hold = house.hold(released, "A4");
-    house.ask(Actor::Visitor(released), Command::Release { hold, ticket: released });
+    house.submit(Actor::Visitor(released), Command::Release { hold, ticket: released });
     house.pay(hold, "released");
     let hold = house.hold(booked, "A1");
     house.pay(hold, "booked");
     let hold = house.hold(paying, "A2");
     let patch = ShowingPatch { cancelled: Some(true), ..ShowingPatch::default() };
-    house.ask(staff(), Command::ChangeShowing { showing: evening(), patch });
-    house.at(80);
+    house.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
+    house.advance_to(80);
     house.pay(hold, "paying");
     says(
         &page(&house.log),
@@ -203,22 +207,22 @@ fn refunds_blame_the_buyer_only_for_what_the_buyer_did() {
 #[test]
 fn the_verdict_is_qualified_by_the_state_of_the_opening_its_draw_and_the_evidence() {
     const WARNING: &str = "choose a winner";
-    let mut house = House::new(json!({}));
+    let mut house = ScriptedSale::new(json!({}));
     let scheduled = page(&house.log);
     says(
         &scheduled,
         &["admissions had not started", "No draw had taken place.", WARNING, "only the organiser’s log"],
     );
 
-    house.at(1);
+    house.advance_to(1);
     let mut gate = house.log.clone();
     change(&mut gate, "OpeningScheduled", 0, |event| event["showings"] = json!([]));
-    seal(&mut gate);
+    rechain(&mut gate);
     let gate = page(&gate);
     says(&gate, &["has no showings", "The lobby was empty"]);
     assert!(!gate.contains(WARNING) && !gate.contains("Was the draw fair?") && !gate.contains("public sale"));
 
-    let log = crate::small::played().log;
+    let log = small_sale().log;
     let mut judge = judged(&log).unwrap();
     judge.evidence = Evidence {
         checkpoints: 2,
@@ -266,31 +270,34 @@ fn links_lead_to_an_element_and_the_style_sheet_matches_its_hash() {
 
 #[test]
 fn favouritism_by_a_detour_stands_next_to_the_verdict_too() {
-    let showing = |house: &mut House, patch: ShowingPatch| {
-        house.ask(staff(), Command::ChangeShowing { showing: evening(), patch });
+    let showing = |house: &mut ScriptedSale, patch: ShowingPatch| {
+        house.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
     };
     let priced = |amount: u32| {
         let prices = json!({"category_prices": {"Floor": {"amount": amount, "currency": "KRW"}}});
         ShowingPatch { prices: Some(serde_json::from_value(prices).unwrap()), ..ShowingPatch::default() }
     };
     // Number 1 has booked A1. After `favour`, the friend books `wanted`.
-    let check = |favour: &dyn Fn(&mut House, BookingId), wanted: &str, summary: &str, further: &str| {
-        let mut house = House::new(json!({"max_seats": 1}));
-        house.at(1);
-        let (first, friend) = (inside(&mut house, 1), inside(&mut house, 2));
-        let hold = house.hold(first, "A1");
-        let booking = house.pay(hold, "p-1");
-        favour(&mut house, booking);
-        house.at(22);
-        let hold = house.hold(friend, wanted);
-        house.pay(hold, "p-2");
-        let page = page(&house.log);
-        says(page.split_once("</header>").unwrap().0, &[summary]);
-        let (history, clock) = (history(&house.log), Clock::default());
-        let story = Explainer { history: &history, clock: &clock }.booking("p-2").unwrap().text(&clock, 0);
-        says(&(page + &story), &[further]);
-    };
-    let policy = |house: &mut House, patch| drop(house.ask(staff(), Command::ChangePolicy { patch }));
+    let check =
+        |favour: &dyn Fn(&mut ScriptedSale, BookingId), wanted: &str, summary: &str, further: &str| {
+            let mut house = ScriptedSale::new(json!({"max_seats": 1}));
+            house.advance_to(1);
+            let (first, friend) = (inside(&mut house, 1), inside(&mut house, 2));
+            let hold = house.hold(first, "A1");
+            let booking = house.pay(hold, "p-1");
+            favour(&mut house, booking);
+            house.advance_to(22);
+            let hold = house.hold(friend, wanted);
+            house.pay(hold, "p-2");
+            let page = page(&house.log);
+            says(page.split_once("</header>").unwrap().0, &[summary]);
+            let (history, clock) = (history(&house.log), Clock::default());
+            let story =
+                Explainer { history: &history, clock: &clock }.booking("p-2").unwrap().text(&clock, 0);
+            says(&(page + &story), &[further]);
+        };
+    let policy =
+        |house: &mut ScriptedSale, patch| drop(house.submit(staff(), Command::ChangePolicy { patch }));
     check(
         &|house, _| policy(house, json!({"max_seats": 3})),
         "A2 A3",
@@ -306,15 +313,15 @@ fn favouritism_by_a_detour_stands_next_to_the_verdict_too() {
         "No. 2 booked 1 seat; prices was",
         "changed the showing's prices",
     );
-    let reinstate = |house: &mut House, _| {
+    let reinstate = |house: &mut ScriptedSale, _| {
         for cancelled in [true, false] {
             showing(house, ShowingPatch { cancelled: Some(cancelled), ..ShowingPatch::default() });
-            house.at(21);
+            house.advance_to(21);
         }
     };
     check(&reinstate, "A1", "No. 2 took 1 seat after 2 s and booked: A1", "Reinstated the showing");
-    let move_away = |house: &mut House, booking| {
-        house.ask(staff(), Command::Move { booking, seats: seats("A5"), block: None });
+    let move_away = |house: &mut ScriptedSale, booking| {
+        house.submit(staff(), Command::Move { booking, seats: seats("A5"), block: None });
         let earlier = ShowingPatch { starts_at: Some(OPENS.plus_s(3_600)), ..ShowingPatch::default() };
         showing(house, earlier);
     };

@@ -7,15 +7,15 @@ use usher_events::event::Event;
 use usher_events::states::SeatState::{Blocked, Booked, Free};
 use usher_log::record::{StoredRecord, encode};
 use usher_opening::{Command, ShowingPatch};
+use usher_testing::sale::{ScriptedSale, evening, rechain, seats, staff};
 
-use crate::house::{House, evening, seal, seats, staff};
 use crate::{broken, history};
 
 /// A1 and A2 are sold; A0 is put before them; A1 breaks, and its guest gets A0.
 fn played() -> Vec<StoredRecord> {
-    let mut house = House::new(json!({}));
+    let mut house = ScriptedSale::new(json!({}));
     let tickets = [house.join(1), house.join(2)];
-    house.at(10);
+    house.advance_to(10);
     let [booking, _] = [(tickets[0], "A1"), (tickets[1], "A2")].map(|(ticket, seat)| {
         house.enter(ticket);
         let hold = house.hold(ticket, seat);
@@ -24,10 +24,10 @@ fn played() -> Vec<StoredRecord> {
     let mut plan = history(&house.log).halls.showings[0].hall.plan.clone().unwrap();
     let more = json!({"seat_guid": "A0", "seat_number": "0", "category": "Floor"});
     plan.seating.zones[0].rows[0].seats.insert(0, serde_json::from_value(more).unwrap());
-    house.ask(staff(), Command::AddPlan { name: "more".parse().unwrap(), plan });
+    house.submit(staff(), Command::AddPlan { name: "more".parse().unwrap(), plan });
     let patch = ShowingPatch { plan: "more".parse().ok(), ..ShowingPatch::default() };
-    house.ask(staff(), Command::ChangeShowing { showing: evening(), patch });
-    house.ask(staff(), Command::Move { booking, seats: seats("A0"), block: Some("broken".to_owned()) });
+    house.submit(staff(), Command::ChangeShowing { showing: evening(), patch });
+    house.submit(staff(), Command::Move { booking, seats: seats("A0"), block: Some("broken".to_owned()) });
     house.log
 }
 
@@ -60,7 +60,7 @@ fn a_move_onto_somebodys_seat_and_a_hall_that_forgets_its_guests_are_found() {
             other => panic!("{other:?}"),
         }
         log[at].record.value = encode(&event).unwrap().into();
-        seal(&mut log);
+        rechain(&mut log);
         let (rules, said) = broken(&log[..=at]);
         assert!(rules.len() == 1 && said.contains(seat), "{rules:?}: {said}");
     }

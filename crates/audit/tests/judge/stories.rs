@@ -5,13 +5,13 @@ use serde_json::json;
 use usher_audit::why::Explainer;
 use usher_audit::words::{Clock, Language};
 use usher_opening::Command;
+use usher_testing::sale::{OPENS, ScriptedSale, staff};
+use usher_testing::small_sale::small_sale;
 
 use crate::history;
-use crate::house::{House, OPENS, staff};
-use crate::small::played;
 
 fn told(tell: impl FnOnce(Explainer<'_>, &[usher_events::ids::Ticket]) -> String) -> String {
-    let small = played();
+    let small = small_sale();
     let (history, clock) = (history(&small.log), Clock::new("Asia/Seoul").unwrap());
     tell(Explainer { history: &history, clock: &clock }, &small.tickets)
 }
@@ -37,19 +37,19 @@ fn who_did_not_come_in_is_told_when_they_could_have() {
 
 #[test]
 fn who_was_never_called_is_told_who_was_ahead_of_them() {
-    let mut house = House::new(json!({"capacity": 1, "enter_within_s": 30}));
-    house.at(-60);
+    let mut house = ScriptedSale::new(json!({"capacity": 1, "enter_within_s": 30}));
+    house.advance_to(-60);
     for who in 1..=3 {
         house.join(who);
     }
-    house.at(20);
+    house.advance_to(20);
     let first = house.number(1);
     house.enter(first);
     let hold = house.hold(first, "A1");
-    house.at(30);
+    house.advance_to(30);
     house.pay(hold, "p-1");
-    house.at(40);
-    house.ask(staff(), Command::Close);
+    house.advance_to(40);
+    house.submit(staff(), Command::Close);
     let (history, clock) = (history(&house.log), Clock::new("Asia/Seoul").unwrap());
     let explainer = Explainer { history: &history, clock: &clock };
     assert_snapshot!(explainer.ticket(&house.number(3)).unwrap().text(&clock, 0));

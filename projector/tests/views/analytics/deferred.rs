@@ -17,7 +17,7 @@ use usher_projector::store::Store;
 use crate::contents::every_event::every_event;
 use crate::support::history::{PARTITION, records};
 use crate::support::servers::{PostgresDatabase, RedisCorner};
-use crate::support::stage::{Disk, caught_up, start, until};
+use crate::support::stage::{Disk, WAIT, caught_up, start};
 
 /// A log whose end runs ahead by 10,000 records a second during a stampede, so that the
 /// test does not depend on how fast this machine can write them.
@@ -63,17 +63,19 @@ async fn only_history_and_analytics_wait_for_a_stampede_to_pass_and_then_they_ca
     let stop = CancellationToken::new();
     let keeping = tokio::spawn(keep_ends(Arc::clone(&log), 1, stores.clone(), stop.clone()));
     let projections = start(&log, stores.clone(), &Arc::default());
-    until("the views being caught up", async || projections.caught_up()).await;
+    WAIT.until("the views being caught up", async || projections.caught_up()).await;
     let progress = StoredProgress { queues: redis.queues(), pool: database.pool.clone() };
     let deferred = async || progress.deferred(PARTITION).await.unwrap();
 
     crowded.has_stampede.store(true, Ordering::Relaxed);
-    until("the deferral", async || deferred().await == ["analytics", "history"]).await;
-    until("its report", async || projections.deferred().len() == 2).await;
+    WAIT.until("the deferral", async || deferred().await == ["analytics", "history"]).await;
+    WAIT.until("its report", async || projections.deferred().len() == 2).await;
     crowded.disk.append(during).await;
     for store in for_the_sale {
-        until("the log's end", async || store.position(PARTITION).await.unwrap() == records.len() as u64)
-            .await;
+        WAIT.until("the log's end", async || {
+            store.position(PARTITION).await.unwrap() == records.len() as u64
+        })
+        .await;
     }
     for store in deferrable {
         assert_eq!(store.position(PARTITION).await.unwrap(), before.len() as u64);
@@ -82,7 +84,7 @@ async fn only_history_and_analytics_wait_for_a_stampede_to_pass_and_then_they_ca
     crowded.has_stampede.store(false, Ordering::Relaxed);
     caught_up(&log, &stores).await;
     assert!(projections.deferred().is_empty());
-    until("the end of the deferral", async || deferred().await.is_empty()).await;
+    WAIT.until("the end of the deferral", async || deferred().await.is_empty()).await;
     projections.stop().await;
     stop.cancel();
     keeping.await.unwrap();

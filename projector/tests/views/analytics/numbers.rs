@@ -11,11 +11,11 @@ use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSe
 use usher_projector::judge::judge;
 use usher_projector::progress::Ends;
 use usher_projector::store::{Checkpoint, Store};
+use usher_testing::small_sale::small_sale;
 
 use crate::contents::every_event::every_event;
 use crate::support::history::records;
 use crate::support::servers::PostgresDatabase;
-use crate::support::small::played;
 
 pub(crate) async fn rows(database: &PostgresDatabase, query: &str) -> Vec<Value> {
     let query = format!("SELECT to_jsonb(v) FROM ({query}) v");
@@ -40,13 +40,13 @@ pub(crate) async fn project(database: &PostgresDatabase, log: &[StoredRecord], s
 /// The evening, in steps of so many records.
 async fn projected(size: usize) -> PostgresDatabase {
     let database = PostgresDatabase::new().await;
-    project(&database, &played().log, size).await;
+    project(&database, &small_sale().log, size).await;
     database
 }
 
 #[tokio::test]
 async fn a_view_of_visitors_reports_the_lag_of_analytics_when_the_other_projections_are_current() {
-    let (database, log) = (PostgresDatabase::new().await, played().log);
+    let (database, log) = (PostgresDatabase::new().await, small_sale().log);
     let pool = || database.pool.clone();
     let batch = |records| judge(0, Checkpoint::default(), records).batch;
     PostgresAnalytics::new(pool()).apply(&batch(&log[..log.len() - 3])).await.unwrap();
@@ -120,7 +120,7 @@ async fn every_number_is_that_of_the_opening() {
                 json!({"came": 6, "called": 6, "buyers": 3, "seats": 5, "sold": 4, "mostly": 120.0, "paused": 30.0, "rules": 0})
             ]
         );
-        let seen = Ends { offsets: vec![played().log.len() as u64 + 2], at: Timestamp::now() };
+        let seen = Ends { offsets: vec![small_sale().log.len() as u64 + 2], at: Timestamp::now() };
         PostgresSeatEvents::new(database.pool.clone()).keep_ends(&seen).await.unwrap();
         let opening =
             "SELECT title, rehearsal, behind, rules ->> 'capacity' AS capacity FROM analytics.openings_v1";
@@ -171,7 +171,7 @@ fn row_of_view(row: Value) -> Vec<(String, Value)> {
 
 #[tokio::test]
 async fn an_export_says_what_the_views_say() {
-    let (database, recorded) = (projected(1_000).await, recorded(&played().log));
+    let (database, recorded) = (projected(1_000).await, recorded(&small_sale().log));
     assert_exported(&database, recorded.tables(), "").await;
     database.remove().await;
 }

@@ -13,12 +13,12 @@ use usher_projector::analytics::{PostgresAnalytics, PostgresOutcomes, PostgresSe
 use usher_projector::checkpoints::{MIGRATIONS, migrate};
 use usher_projector::progress::Ends;
 use usher_projector::store::Store;
+use usher_testing::sale::{ScriptedSale, evening, seats, shop, staff};
 use uuid::Uuid;
 
 use crate::analytics::numbers::{assert_exported, project, recorded, rows};
 use crate::contents::every_event::every_event;
 use crate::support::history::{Fact, batches, records};
-use crate::support::house::{House, evening, seats, shop, staff};
 use crate::support::play::Choice;
 use crate::support::play::box_office::play_box_office;
 use crate::support::servers::PostgresDatabase;
@@ -37,17 +37,17 @@ async fn documented(database: &PostgresDatabase, comment: &str, columns: &[&str]
 
 #[tokio::test]
 async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_what_is_owed() {
-    let mut house = House::new(
+    let mut house = ScriptedSale::new(
         json!({"capacity": 5, "enter_within_s": 30, "stay_for_s": 120, "hold_for_s": 60,
                                       "only_while_seats_last": true, "return_within_s": 600, "waitlist_enter_within_s": 600}),
     );
-    house.at(1);
+    house.advance_to(1);
     let [couple, single, undecided, browser, _absent] = [1, 2, 3, 4, 5].map(|who| house.join(who));
-    house.at(10);
+    house.advance_to(10);
     let impatient = house.join(6);
-    house.ask(Actor::Visitor(impatient), Command::Leave { ticket: impatient });
+    house.submit(Actor::Visitor(impatient), Command::Leave { ticket: impatient });
     [couple, single, undecided, browser].into_iter().for_each(|ticket| house.enter(ticket));
-    house.ask(Actor::Visitor(browser), Command::LeaveWindow { ticket: browser });
+    house.submit(Actor::Visitor(browser), Command::LeaveWindow { ticket: browser });
     let holds = [house.hold(couple, "A1 A2 A3"), house.hold(single, "A4"), house.hold(undecided, "A5")];
     let booking = house.pay(holds[0], "p-1");
     let Event::BookingConfirmed(booked) = &*house.log.last().unwrap().record.event().unwrap() else {
@@ -55,18 +55,18 @@ async fn the_documented_queries_say_who_gave_up_where_who_did_not_turn_up_and_wh
     };
     house.pay(holds[1], "p-2");
     let twice = house.pay(holds[1], "p-3");
-    house.at(200);
-    house.ask(shop(), Command::PayBack { refund: RefundId { booking: twice, seats_left: 0 } });
-    house.ask(shop(), Command::Cancel { booking, seat: seats("A3").pop() });
-    house.at(201);
+    house.advance_to(200);
+    house.submit(shop(), Command::PayBack { refund: RefundId { booking: twice, seats_left: 0 } });
+    house.submit(shop(), Command::Cancel { booking, seat: seats("A3").pop() });
+    house.advance_to(201);
     let patient = house.join(7);
-    house.ask(Actor::Visitor(patient), Command::JoinWaitlist { ticket: patient });
+    house.submit(Actor::Visitor(patient), Command::JoinWaitlist { ticket: patient });
     let (reference, door) = (booked.reference.clone().unwrap(), "Kim's phone".to_owned());
     let arrival = Arrival { reference, showing: None, door, seats: seats("A1"), entered_at: None };
-    house.ask(staff(), Command::CheckIn { check_in: CheckInId(Uuid::max()), arrival });
+    house.submit(staff(), Command::CheckIn { check_in: CheckInId(Uuid::max()), arrival });
     // The guest who came in stays checked in on another seat.
-    house.ask(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A6") });
-    house.ask(staff(), Command::Move { booking, seats: seats("A6 A2"), block: Some("broken".to_owned()) });
+    house.submit(staff(), Command::UnblockSeats { showing: evening(), seats: seats("A6") });
+    house.submit(staff(), Command::Move { booking, seats: seats("A6 A2"), block: Some("broken".to_owned()) });
 
     let database = PostgresDatabase::new().await;
     project(&database, &house.log, 5).await;

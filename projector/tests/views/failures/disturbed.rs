@@ -14,7 +14,7 @@ use crate::support::answers::{Questions, assert_same};
 use crate::support::history::{Fact, PARTITION, batches, records};
 use crate::support::play::{Choice, play};
 use crate::support::servers::{PostgresCorner, RedisCorner};
-use crate::support::stage::{Disk, Disturbed, Fate, StoredLetters, Trickle, caught_up, start, until};
+use crate::support::stage::{Disk, Disturbed, Fate, StoredLetters, Trickle, WAIT, caught_up, start};
 
 /// What the views in memory answer, which nothing disturbed.
 struct Undisturbed {
@@ -110,7 +110,7 @@ fn a_projector_that_is_killed_anywhere_and_started_again_leaves_the_same_views()
                 let process = Process::start(&log, &redis, &postgres);
                 let watched = &watched[usize::from(kill % 2 == 0)];
                 let at = kill % (end + 1);
-                until("progress", async || watched.position(PARTITION).await.unwrap() >= at).await;
+                WAIT.until("progress", async || watched.position(PARTITION).await.unwrap() >= at).await;
                 process.kill();
             }
             let stores = stores(&redis, &postgres, &[]);
@@ -159,7 +159,7 @@ async fn views_in_memory_are_rebuilt_from_the_log_and_say_when_they_have_it() {
     let stores: Vec<Arc<dyn Store>> = vec![Arc::new(queues.clone()), Arc::new(bookings.clone())];
     let projections = start(&log, stores, &Arc::new(StoredLetters::default()));
     assert!(!projections.caught_up(), "nobody has looked yet");
-    until("catching up", async || projections.caught_up()).await;
+    WAIT.until("catching up", async || projections.caught_up()).await;
     let undisturbed = Undisturbed::of(&facts).await;
     assert_same("memory", &undisturbed.questions.ask_queue(&queues).await, &undisturbed.queue);
     assert_same("memory", &undisturbed.questions.ask_booking(&bookings).await, &undisturbed.booking);

@@ -1,13 +1,12 @@
 //! A Redis that another one takes over from, at the same address.
 
 use usher_projector::queue::redis::{self, RedisQueues};
+use usher_testing::{RedisServer, TcpProxy};
 
-use crate::support::own_redis::OwnRedis;
-use crate::support::stage::until;
-use crate::support::way::Way;
+use crate::support::stage::WAIT;
 
 /// Views over a way to a server, with something in them.
-async fn views(way: &Way) -> RedisQueues {
+async fn views(way: &TcpProxy) -> RedisQueues {
     let client = redis::client(&format!("redis://{}", way.address)).unwrap();
     let views = RedisQueues::new(client, "test").unwrap();
     views.note_partitions(1).await.unwrap();
@@ -16,32 +15,32 @@ async fn views(way: &Way) -> RedisQueues {
 
 #[tokio::test]
 async fn a_primary_that_became_a_replica_is_left_though_it_keeps_its_clients() {
-    let (old, new) = (OwnRedis::start(), OwnRedis::start());
-    let way = Way::to(&old.address);
+    let (old, new) = (RedisServer::start(), RedisServer::start());
+    let way = TcpProxy::to(&old.address);
     let views = views(&way).await;
-    way.lead_to(&new.address);
+    way.redirect_to(&new.address);
     let (host, port) = new.address.split_once(':').unwrap();
-    old.tell(&["REPLICAOF", host, port]);
-    until("a write", async || views.note_partitions(2).await.is_ok()).await;
+    old.execute(&["REPLICAOF", host, port]);
+    WAIT.until("a write", async || views.note_partitions(2).await.is_ok()).await;
     assert_eq!(views.partitions().await, Ok(Some(2)));
 }
 
 #[tokio::test]
 async fn a_replica_that_has_lost_its_primary_is_left() {
-    let (old, new) = (OwnRedis::start(), OwnRedis::start());
-    let way = Way::to(&old.address);
+    let (old, new) = (RedisServer::start(), RedisServer::start());
+    let way = TcpProxy::to(&old.address);
     let views = views(&way).await;
-    way.lead_to(&new.address);
-    old.tell(&["CONFIG", "SET", "replica-serve-stale-data", "no"]);
-    old.tell(&["REPLICAOF", "127.0.0.1", "1"]);
-    until("the successor's answer", async || views.partitions().await == Ok(None)).await;
+    way.redirect_to(&new.address);
+    old.execute(&["CONFIG", "SET", "replica-serve-stale-data", "no"]);
+    old.execute(&["REPLICAOF", "127.0.0.1", "1"]);
+    WAIT.until("the successor's answer", async || views.partitions().await == Ok(None)).await;
 }
 
 #[tokio::test]
 async fn a_server_that_does_not_answer_any_more_is_left() {
-    let (old, new) = (OwnRedis::start(), OwnRedis::start());
-    let way = Way::to(&old.address);
+    let (old, new) = (RedisServer::start(), RedisServer::start());
+    let way = TcpProxy::to(&old.address);
     let views = views(&way).await;
     way.fail_over_to(&new.address);
-    until("a write", async || views.note_partitions(2).await.is_ok()).await;
+    WAIT.until("a write", async || views.note_partitions(2).await.is_ok()).await;
 }

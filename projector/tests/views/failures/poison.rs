@@ -20,7 +20,7 @@ use crate::contents::every_event::every_event;
 use crate::support::answers::{Questions, assert_same};
 use crate::support::history::{Fact, PARTITION, batches, records};
 use crate::support::servers::{PostgresCorner, PostgresDatabase, RedisCorner};
-use crate::support::stage::{Disk, StoredLetters, Trickle, caught_up, start, until};
+use crate::support::stage::{Disk, StoredLetters, Trickle, WAIT, caught_up, start};
 use crate::support::told::opening;
 
 /// Where the poison stands among the facts, and so in the log.
@@ -64,7 +64,7 @@ async fn log_of(facts: &[Fact], at_once: usize) -> Arc<dyn Log> {
 }
 
 async fn stopped(store: &dyn Store) {
-    until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
+    WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
 }
 
 /// The whole life of a stop, in one store; `again` is the store as another
@@ -105,7 +105,7 @@ async fn a_stop_and_what_is_done_about_it(
     assert_eq!(wrong, Err(StoreError::Refused));
     skip(&*log, &*again, PARTITION, OFFSET, "ann", "ticket 17").await.unwrap();
     caught_up(&log, &[Arc::clone(&again)]).await;
-    until("resumed", async || projections.stopped().is_empty()).await;
+    WAIT.until("resumed", async || projections.stopped().is_empty()).await;
     projections.stop().await;
     let acts: Vec<_> =
         again.acts(PARTITION).await.unwrap().into_iter().map(|act| (act.what, act.by)).collect();
@@ -208,7 +208,7 @@ async fn an_event_of_a_newer_build_stops_this_process_and_no_newer_one_beside_it
     let database = PostgresDatabase::new().await;
     let store: Arc<dyn Store> = Arc::new(PostgresBookings::new(database.pool.clone()));
     let projections = start(&log, vec![Arc::clone(&store)], &letters);
-    until("the stop", async || !projections.stopped().is_empty()).await;
+    WAIT.until("the stop", async || !projections.stopped().is_empty()).await;
     let told = projections.stopped().join("; ");
     assert!(told.contains("SeatsPainted of version 9: upgrade this instance"), "{told}");
     assert_eq!(store.position(PARTITION).await.unwrap(), OFFSET, "it stands exactly before the record");

@@ -13,7 +13,7 @@ use usher_projector::store::Store;
 use crate::contents::every_event::every_event;
 use crate::support::history::{PARTITION, batches, records};
 use crate::support::servers::{PostgresCorner, RedisCorner};
-use crate::support::stage::{Disk, until};
+use crate::support::stage::{Disk, WAIT};
 
 #[tokio::test]
 async fn a_view_that_stands_still_is_behind_the_log_and_not_only_behind_the_others() {
@@ -40,7 +40,7 @@ async fn a_view_that_stands_still_is_behind_the_log_and_not_only_behind_the_othe
     let keeping = tokio::spawn(keep_ends(Arc::clone(&log), 1, stores, stop.clone()));
     let all_seen =
         |progress: &[Progress]| progress.len() == 3 && progress.iter().all(|progress| progress.end.is_some());
-    until("the log's end", async || all_seen(&known().await)).await;
+    WAIT.until("the log's end", async || all_seen(&known().await)).await;
     let found = known().await;
     let far = |progress: &Progress| (progress.projection.clone(), progress.position);
     let expected = [("queue", 7), ("booking", 7), ("history", 0)];

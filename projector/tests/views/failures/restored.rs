@@ -21,7 +21,7 @@ use crate::storage::resumed::log_of;
 use crate::support::answers::Questions;
 use crate::support::history::{Fact, PARTITION, continued, records};
 use crate::support::servers::{PostgresDatabase, RedisCorner};
-use crate::support::stage::{caught_up, start, until};
+use crate::support::stage::{WAIT, caught_up, start};
 use crate::support::told::*;
 
 struct Deployment {
@@ -58,7 +58,8 @@ impl Deployment {
         let log: Arc<dyn Log> = log_of(records).await;
         let all: Vec<_> = (0..instances).map(|_| start(&log, self.stores(), &Arc::default())).collect();
         for projections in all {
-            until("readiness", async || projections.caught_up() && projections.stopped().is_empty()).await;
+            WAIT.until("readiness", async || projections.caught_up() && projections.stopped().is_empty())
+                .await;
             projections.stop().await;
         }
         assert!(self.generations().await.iter().all(|generation| !generation.rebuilding));
@@ -164,7 +165,7 @@ async fn a_stop_ends_when_its_record_is_not_in_the_restored_log() {
         let log: Arc<dyn Log> = log_of(&old).await;
         let projections = start(&log, deployment.stores(), &Arc::default());
         for store in deployment.stores() {
-            until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
+            WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
         }
         projections.stop().await;
         let new = continued(&old[..old.len() - lost], at(200), &facts([joined(BEN, Some(2))]));
@@ -183,7 +184,7 @@ async fn an_unfinished_rebuild_stays_marked_and_a_skipped_record_is_no_mismatch(
     let (log, stores): (Arc<dyn Log>, _) = (log_of(&new).await, deployment.stores());
     let projections = start(&log, stores.clone(), &Arc::default());
     for store in &stores {
-        until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
+        WAIT.until("the stop", async || store.stopped(PARTITION).await.unwrap().is_some()).await;
     }
     projections.stop().await;
     let during = deployment.generations().await;

@@ -17,7 +17,7 @@ use crate::storage::resumed::log_of;
 use crate::support::answers::{Questions, assert_same};
 use crate::support::history::{Fact, PARTITION, records};
 use crate::support::servers::{PostgresCorner, RedisCorner};
-use crate::support::stage::{caught_up, start, until};
+use crate::support::stage::{WAIT, caught_up, start};
 use crate::support::told::*;
 
 fn shift(value: &mut Value, by_ms: i64) {
@@ -108,7 +108,7 @@ impl Deployment {
         let projections =
             start(&log, vec![Arc::new(self.queues()), Arc::new(self.queues())], &Arc::default());
         let has_left = || self.keys_of("premiere") == ["halls", "inflow", "status"];
-        until("the archive", async || has_left() && queues.order(&opening()).await.is_ok()).await;
+        WAIT.until("the archive", async || has_left() && queues.order(&opening()).await.is_ok()).await;
         projections.stop().await;
         let questions = Questions::about(&self.facts);
         let expected = questions.ask_queue(&after_facts(&self.facts).await.queues).await;

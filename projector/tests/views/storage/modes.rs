@@ -4,17 +4,16 @@ use usher_projector::checkpoints;
 use usher_projector::history::postgres::PostgresHistory;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_projector::store::Store;
+use usher_testing::{PgBouncer, RedisServer};
 
 use crate::contents::every_event::every_event;
 use crate::support::history::{PARTITION, batches, records};
-use crate::support::own_pooler::OwnPooler;
-use crate::support::own_redis::OwnRedis;
 use crate::support::servers::PostgresDatabase;
-use crate::support::stage::until;
+use crate::support::stage::WAIT;
 
 #[tokio::test]
 async fn a_pooler_of_sessions_takes_our_connections_and_the_same_limits_hold() {
-    let (database, pooler) = (PostgresDatabase::new().await, OwnPooler::start("session"));
+    let (database, pooler) = (PostgresDatabase::new().await, PgBouncer::start("session"));
     let url = pooler.url(&database.name);
     let pool = checkpoints::pool(&url, 2).unwrap();
     for (limit, expected) in [("statement_timeout", "30s"), ("idle_in_transaction_session_timeout", "15s")] {
@@ -33,10 +32,10 @@ async fn a_pooler_of_sessions_takes_our_connections_and_the_same_limits_hold() {
 
 #[tokio::test]
 async fn a_pooler_of_transactions_is_told_from_one_of_sessions_and_from_none() {
-    let (database, mut pooler) = (PostgresDatabase::new().await, OwnPooler::start("transaction"));
+    let (database, mut pooler) = (PostgresDatabase::new().await, PgBouncer::start("transaction"));
     let pooled = checkpoints::pool(&pooler.url(&database.name), 2).unwrap();
     assert!(checkpoints::shares_sessions(&pooled).await.unwrap());
-    pooler.change("transaction", "session");
+    pooler.change_mode("transaction", "session");
     assert!(!checkpoints::shares_sessions(&pooled).await.unwrap());
     assert!(!checkpoints::shares_sessions(&database.pool).await.unwrap());
     database.remove().await;
@@ -44,11 +43,11 @@ async fn a_pooler_of_transactions_is_told_from_one_of_sessions_and_from_none() {
 
 #[tokio::test]
 async fn a_redis_of_several_shards_is_told_from_one_that_has_all_keys() {
-    let (alone, shards) = (OwnRedis::start(), OwnRedis::start_shards());
-    let queues = |server: &OwnRedis| {
+    let (alone, shards) = (RedisServer::start(), RedisServer::start_shards());
+    let queues = |server: &RedisServer| {
         let client = redis::client(&format!("redis://{}", server.address)).unwrap();
         RedisQueues::new(client, "modes").unwrap()
     };
     assert_eq!(queues(&alone).shards().await, Ok(1));
-    until("the shards know each other", async || queues(&shards[0]).shards().await == Ok(2)).await;
+    WAIT.until("the shards know each other", async || queues(&shards[0]).shards().await == Ok(2)).await;
 }

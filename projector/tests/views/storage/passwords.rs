@@ -6,10 +6,8 @@ use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, Login, RedisQueues};
 use usher_reach::database;
 use usher_reach::rotation::{Asking, Rotating};
+use usher_testing::{RedisServer, stack_env};
 use uuid::Uuid;
-
-use crate::support::own_redis::OwnRedis;
-use crate::support::servers::address;
 
 /// Has `server` replaced by `new` when somebody asks for it.
 fn rotate_when_asked<T: Send + Sync + 'static>(asking: Asking, server: Rotating<T>, new: T) {
@@ -21,7 +19,7 @@ fn rotate_when_asked<T: Send + Sync + 'static>(asking: Asking, server: Rotating<
 
 #[tokio::test]
 async fn a_statement_waits_for_the_password_that_postgres_takes_now() {
-    let (url, role) = (address("USHER_POSTGRES__URL"), format!("test_{}", Uuid::new_v4().simple()));
+    let (url, role) = (stack_env("USHER_POSTGRES__URL"), format!("test_{}", Uuid::new_v4().simple()));
     let operator = checkpoints::pool(&url, 1).unwrap();
     let tell = async |statement: String| {
         sqlx::query(AssertSqlSafe(statement)).execute(&operator).await.unwrap();
@@ -44,8 +42,8 @@ async fn a_statement_waits_for_the_password_that_postgres_takes_now() {
 
 #[tokio::test]
 async fn a_request_waits_for_the_password_that_redis_takes_now() {
-    let own = OwnRedis::start();
-    own.tell(&["ACL", "SETUSER", "usher", "on", ">n@w: 1", "~*", "&*", "+@all"]);
+    let own = RedisServer::start();
+    own.execute(&["ACL", "SETUSER", "usher", "on", ">n@w: 1", "~*", "&*", "+@all"]);
     let client = |password| {
         let login = Login { username: "usher", password, identity: None };
         redis::client_with(&format!("redis://{}", own.address), &login).unwrap()

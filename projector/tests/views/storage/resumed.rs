@@ -21,7 +21,7 @@ use crate::storage::eviction::over;
 use crate::support::answers::{Questions, assert_same};
 use crate::support::history::{Fact, PARTITION, records};
 use crate::support::play::{Choice, play, visitor};
-use crate::support::stage::{Disk, StoredLetters, start, until};
+use crate::support::stage::{Disk, StoredLetters, WAIT, start};
 use crate::support::told::*;
 
 /// Views of a log, with their snapshots in a directory.
@@ -219,7 +219,7 @@ async fn an_opening_that_is_damaged_in_its_file_is_made_anew_from_the_log() {
         ann.is_ok() && hold.is_ok()
     };
     assert!(!ask().await);
-    until("both views", ask).await;
+    WAIT.until("both views", ask).await;
     projections.stop().await;
     serving.answers_as_if_it_never_stopped(&facts).await;
 }

@@ -4,11 +4,8 @@ use sqlx::postgres::PgPool;
 use usher_projector::checkpoints;
 use usher_projector::queue::redis::{self, RedisQueues};
 use usher_reach::database::Database;
+use usher_testing::stack_env;
 use uuid::Uuid;
-
-pub(crate) fn address(variable: &str) -> String {
-    std::env::var(variable).unwrap_or_else(|_| panic!("{variable} is not set: run through compose/stack run"))
-}
 
 /// Keys of a test in Redis, removed afterwards.
 pub(crate) struct RedisCorner {
@@ -18,7 +15,7 @@ pub(crate) struct RedisCorner {
 
 impl RedisCorner {
     pub(crate) fn new() -> Self {
-        let client = redis::client(&address("USHER_REDIS__URL")).unwrap();
+        let client = redis::client(&stack_env("USHER_REDIS__URL")).unwrap();
         Self { prefix: format!("test-{}", Uuid::new_v4().simple()), client }
     }
 
@@ -68,7 +65,7 @@ impl PostgresCorner {
     /// No tables yet.
     pub(crate) async fn empty() -> Self {
         let schema = format!("test_{}", Uuid::new_v4().simple());
-        let url = address("USHER_POSTGRES__URL");
+        let url = stack_env("USHER_POSTGRES__URL");
         let outside = checkpoints::pool(&url, 1).unwrap();
         sqlx::query(sqlx::AssertSqlSafe(format!("CREATE SCHEMA {schema}"))).execute(&outside).await.unwrap();
         outside.close().await;
@@ -106,7 +103,7 @@ impl PostgresDatabase {
     }
 
     pub(crate) async fn empty() -> Self {
-        let url = address("USHER_POSTGRES__URL");
+        let url = stack_env("USHER_POSTGRES__URL");
         let name = format!("test_{}", Uuid::new_v4().simple());
         let outside = checkpoints::pool(&url, 1).unwrap();
         let create = format!("CREATE DATABASE {name}");

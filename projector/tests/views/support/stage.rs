@@ -12,21 +12,12 @@ use usher_log::{Log, LogReader, Partition, ReadError, ReportSink};
 use usher_projector::dead_letter::{DeadLetter, DeadLetters};
 use usher_projector::projection::{Announcer, Projections};
 use usher_projector::store::{Act, Batch, Checkpoint, Skip, Stop, Store, StoreError};
+use usher_testing::Wait;
 
 use crate::support::history::PARTITION;
 
 /// How long anything may take before a test gives up.
-const PATIENCE: Duration = Duration::from_secs(30);
-
-/// Waits for a condition; fails when it does not come.
-pub(crate) async fn until<F: Future<Output = bool>>(what: &str, mut condition: impl FnMut() -> F) {
-    let looked = async {
-        while !condition().await {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
-    };
-    tokio::time::timeout(PATIENCE, looked).await.unwrap_or_else(|_| panic!("{what} did not come"));
-}
+pub(crate) const WAIT: Wait = Wait::up_to(Duration::from_secs(30)).every_ms(5);
 
 /// The embedded log in a directory of its own.
 pub(crate) struct Disk {
@@ -50,7 +41,7 @@ impl Disk {
             counter.fetch_add(reports.len(), Ordering::Relaxed);
         });
         self.log.append(PARTITION, records, &sink);
-        until("the append", async || landed.load(Ordering::Relaxed) == count).await;
+        WAIT.until("the append", async || landed.load(Ordering::Relaxed) == count).await;
     }
 }
 
@@ -207,6 +198,6 @@ pub(crate) fn start(
 pub(crate) async fn caught_up(log: &Arc<dyn Log>, stores: &[Arc<dyn Store>]) {
     let end = log.end(PARTITION).await.unwrap();
     for store in stores {
-        until("the log's end", async || store.position(PARTITION).await.unwrap() == end).await;
+        WAIT.until("the log's end", async || store.position(PARTITION).await.unwrap() == end).await;
     }
 }

@@ -1,10 +1,8 @@
 //! Short names for what happened, and for what the views in memory say of it.
 
-use usher_events::draw::{commitment, drawn_order, merkle_root};
+use usher_events::draw::commitment;
 use usher_events::event::*;
-use usher_events::ids::{
-    BookingId, ExtensionId, Hash, HoldId, OpeningId, PaymentReference, SeatId, ShowingId, Ticket,
-};
+use usher_events::ids::{ExtensionId, HoldId, OpeningId, PaymentReference, SeatId, Ticket};
 use usher_events::states::{BookingState, HoldState, SeatState};
 use usher_events::time::Timestamp;
 use usher_projector::booking::BookingReader;
@@ -13,38 +11,14 @@ use usher_projector::judge::judge;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::queue::{OpeningStatus, QueueReader, TicketView};
 use usher_projector::store::Store;
+pub(crate) use usher_testing::events::*;
 use uuid::Uuid;
 
 use crate::support::history::{Fact, PARTITION, batches, records};
 use crate::support::play::schedule;
 
-pub(crate) const ANN: Ticket = Ticket([1; 32]);
-pub(crate) const BEN: Ticket = Ticket([2; 32]);
-pub(crate) const CAT: Ticket = Ticket([3; 32]);
-pub(crate) const SEED: Hash = Hash([7; 32]);
-
 pub(crate) fn opening() -> OpeningId {
     OpeningId::new("premiere").unwrap()
-}
-
-pub(crate) fn at(seconds: u32) -> Timestamp {
-    Timestamp(1_800_000_000_000).plus_s(seconds)
-}
-
-pub(crate) fn evening() -> ShowingId {
-    ShowingId::new("evening").unwrap()
-}
-
-pub(crate) fn seats(names: &[&str]) -> Vec<SeatId> {
-    names.iter().map(|name| SeatId::new(name).unwrap()).collect()
-}
-
-pub(crate) fn hold_id(id: u128) -> HoldId {
-    HoldId(Uuid::from_u128(id))
-}
-
-pub(crate) fn booking_id(id: u128) -> BookingId {
-    BookingId(Uuid::from_u128(0x100 + id))
 }
 
 pub(crate) fn payment(reference: &str) -> PaymentReference {
@@ -71,22 +45,6 @@ pub(crate) fn scheduled() -> Event {
     .into()
 }
 
-pub(crate) fn joined(ticket: Ticket, number: Option<u32>) -> Event {
-    VisitorJoined { at: at(1), ticket, number, subject: None, source: None }.into()
-}
-
-pub(crate) fn lobby_closed(cohort: &[Ticket]) -> Event {
-    let count = u32::try_from(cohort.len()).unwrap();
-    LobbyClosed { at: at(60), cohort_root: merkle_root(cohort), count }.into()
-}
-
-/// The order of an ascending cohort, and the draw that gives it.
-pub(crate) fn drawn(cohort: &[Ticket]) -> (Vec<Ticket>, Event) {
-    let order = drawn_order(&SEED, &merkle_root(cohort), None, cohort);
-    let event = DrawHeld { at: at(61), seed: SEED, beacon: None, order_root: merkle_root(&order) };
-    (order, event.into())
-}
-
 /// Scheduled, and drawn with an empty lobby: who joins now has a number.
 pub(crate) fn in_line(events: impl IntoIterator<Item = Event>) -> Vec<Event> {
     let begun = [scheduled(), lobby_closed(&[]), drawn(&[]).1, OpeningOpened { at: at(62) }.into()];
@@ -102,24 +60,6 @@ pub(crate) fn admitted(ticket: Ticket, number: u32, seconds: u32) -> Event {
         serving_number: number,
         next_admission_at: at(seconds + 1),
         waitlist: false,
-    }
-    .into()
-}
-
-pub(crate) fn entered(ticket: Ticket) -> Event {
-    VisitorEntered { at: at(80), ticket, leave_by: at(140) }.into()
-}
-
-pub(crate) fn held(ticket: Ticket, hold: HoldId, names: &[&str]) -> Event {
-    SeatsHeld {
-        at: at(90),
-        hold,
-        ticket,
-        showing: evening(),
-        seats: seats(names),
-        expires_at: at(105),
-        leave_by: at(140),
-        fares: Default::default(),
     }
     .into()
 }

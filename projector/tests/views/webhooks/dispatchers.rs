@@ -19,10 +19,10 @@ use usher_events::ids::OpeningId;
 use usher_projector::booking::SeatNames;
 use usher_projector::booking::memory::MemoryBookings;
 use usher_projector::webhooks::{Dispatcher, Outbox, Receiver, RetryPolicy};
+use usher_testing::free_port;
 
 use crate::support::history::Fact;
-use crate::support::own_redis::free_port;
-use crate::support::stage::until;
+use crate::support::stage::WAIT;
 use crate::support::told::*;
 use crate::webhooks::outbox::{Corner, SECRET, receivers};
 
@@ -170,7 +170,7 @@ async fn waiting(outbox: &dyn Outbox) -> u64 {
 }
 
 async fn all_told(outbox: &dyn Outbox) {
-    until("the last webhook", async || waiting(outbox).await == 0).await;
+    WAIT.until("the last webhook", async || waiting(outbox).await == 0).await;
 }
 
 /// What `shop` got of two openings, over each outbox.
@@ -232,7 +232,7 @@ async fn a_receiver_that_is_away_gets_each_in_order_when_it_is_back() {
             let line = outbox.lines(&opening()).await.unwrap().pop().unwrap();
             line.next.is_some_and(|next| next.attempts >= 2 && next.fault.is_some())
         };
-        until("two attempts", tried_twice).await;
+        WAIT.until("two attempts", tried_twice).await;
 
         let shop = Shop::new(|_, _| Answer::Status(200));
         let listening = shop.listen(TcpListener::bind(address).await.unwrap());
@@ -379,7 +379,7 @@ async fn who_is_gone_for_good_is_sent_nothing_more_where_that_is_wished_and_lose
     apply(&*outbox, &two_openings(), 1).await;
     let policy = RetryPolicy { stop_when_gone: true, lines: 1, ..policy() };
     let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
-    until("the first webhook", async || !shop.came().is_empty()).await;
+    WAIT.until("the first webhook", async || !shop.came().is_empty()).await;
     // Far longer than it waits after a failure.
     tokio::time::sleep(Duration::from_millis(500)).await;
     dispatcher.stop().await;

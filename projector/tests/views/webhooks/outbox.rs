@@ -13,7 +13,7 @@ use usher_projector::webhooks::*;
 use crate::contents::every_event::every_event;
 use crate::support::history::{Fact, PARTITION, batches, records};
 use crate::support::servers::PostgresDatabase;
-use crate::support::stage::{Disk, StoredLetters, caught_up, start, until};
+use crate::support::stage::{Disk, StoredLetters, WAIT, caught_up, start};
 use crate::support::told::*;
 
 pub(crate) const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
@@ -265,7 +265,8 @@ async fn a_message_that_failed_may_go_again_when_its_time_has_come() {
         let line = take_one(&*outbox).await;
         let message = outbox.next(&line, 1).await.unwrap().pop().unwrap();
         outbox.failed(&line, &message, &failure("no", true), Duration::from_millis(20)).await.unwrap();
-        until("its time", async || !outbox.take("shop", 9, Duration::ZERO).await.unwrap().is_empty()).await;
+        WAIT.until("its time", async || !outbox.take("shop", 9, Duration::ZERO).await.unwrap().is_empty())
+            .await;
         let state = outbox.lines(&opening()).await.unwrap().pop().unwrap();
         assert_eq!(state.next.unwrap().refusals, 1);
         corner.remove().await;

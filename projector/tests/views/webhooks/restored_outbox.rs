@@ -15,7 +15,7 @@ use usher_projector::webhooks::{Contents, EmbeddedOutbox, Failure, Outbox, Outbo
 use crate::storage::resumed::log_of;
 use crate::support::history::{Fact, PARTITION, continued, records};
 use crate::support::servers::PostgresDatabase;
-use crate::support::stage::{start, until};
+use crate::support::stage::{WAIT, start};
 use crate::support::told::*;
 use crate::webhooks::outbox::{Corner, receivers};
 
@@ -42,7 +42,7 @@ async fn open(corner: &Corner) -> Arc<dyn Outbox> {
 
 async fn reaches(outbox: &dyn Outbox, records: &[StoredRecord]) {
     let end = judge(PARTITION, Checkpoint::default(), records).batch.to;
-    until("the log's end", async || outbox.checkpoint(PARTITION).await.unwrap() == end).await;
+    WAIT.until("the log's end", async || outbox.checkpoint(PARTITION).await.unwrap() == end).await;
 }
 
 async fn project(outbox: &Arc<dyn Outbox>, records: &[StoredRecord]) {
@@ -114,7 +114,7 @@ async fn history_that_a_restore_appends_under_a_running_projector_is_not_sent_ag
         backup(&corner, &old, 99).await;
         let (outbox, disk) = (open(&corner).await, log_of(&[]).await);
         let projections = start(&(disk.clone() as Arc<dyn Log>), vec![outbox.clone()], &Arc::default());
-        until("readiness", async || projections.caught_up()).await;
+        WAIT.until("readiness", async || projections.caught_up()).await;
         disk.append(&new).await;
         reaches(&*outbox, &new).await;
         projections.stop().await;
