@@ -373,15 +373,18 @@ async fn who_is_gone_for_good_is_sent_nothing_more_where_that_is_wished_and_lose
     let corner = Corner::Database(crate::support::servers::PostgresDatabase::new().await);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let receivers = receivers(&format!("http://{}/hook", listener.local_addr().unwrap()));
-    let shop = Shop::new(|nth, _| Answer::Status(if nth == 0 { 410 } else { 200 }));
+    let gone_once = || Shop::new(|nth, _| Answer::Status(if nth == 0 { 410 } else { 200 }));
+    let shop = gone_once();
     let listening = shop.listen(listener);
     let outbox = corner.open(&receivers).await;
     apply(&*outbox, &two_openings(), 1).await;
     let policy = RetryPolicy { stop_when_gone: true, lines: 1, ..policy() };
     let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
     WAIT.until("the first webhook", async || !shop.came().is_empty()).await;
-    // Far longer than it waits after a failure.
-    tokio::time::sleep(Duration::from_millis(500)).await;
+    // Control: dispatchers without `stop_when_gone` start later, get the same 410, and deliver everything.
+    for control in told(gone_once, RetryPolicy { stop_when_gone: false, ..policy }).await {
+        assert_eq!(by_opening(&control.took()), expected());
+    }
     dispatcher.stop().await;
     assert_eq!(shop.came().len(), 1);
     let dispatcher = Dispatchers::start(&outbox, &receivers, policy);
@@ -407,15 +410,18 @@ async fn a_webhook_says_what_people_call_its_seats_as_soon_as_the_views_know() {
     let patient = RetryPolicy { names_within: Duration::from_hours(1_000_000), ..policy() };
     let dispatcher = Dispatcher::for_all(&outbox, &receivers, patient).unwrap().remove(0);
     let running = tokio::spawn(dispatcher.naming(&names).run(stop.clone()));
-    tokio::time::sleep(Duration::from_millis(500)).await;
-    assert_eq!(shop.came(), [""; 0], "nobody knows the hall yet");
-    apply(&bookings, &two_openings(), 100).await;
+    // Control: the dispatcher leases both openings together, and the view learns only of the first.
+    let facts = two_openings();
+    apply(&bookings, &facts[..facts.len() / 2], 100).await;
+    WAIT.until("the first opening's webhooks", async || by_opening(&shop.took())[0] == expected()[0]).await;
+    assert_eq!(by_opening(&shop.came())[1], [""; 0], "nobody knows the hall yet");
+    go_on(&bookings, &facts).await;
     all_told(&*outbox).await;
     stop.cancel();
     running.await.unwrap();
     listening.abort();
     let told = shop.told.lock().unwrap().clone();
-    let swapped = told.iter().find(|told| told["data"]["freed"].is_array()).unwrap();
+    let swapped = told.iter().rfind(|told| told["data"]["freed"].is_array()).unwrap();
     let places = swapped["data"]["places"].as_array().unwrap();
     let called: Vec<_> = places.iter().map(|place| (&place["seat"], &place["row"])).collect();
     let place = |seat: &str| (json!(seat), json!("A"));
