@@ -11,9 +11,6 @@
 #![allow(clippy::print_stdout)]
 
 mod crowd;
-#[macro_use]
-#[path = "../../../crates/opening/tests/rules/mod.rs"]
-mod rules;
 mod referee;
 mod summary;
 mod world;

@@ -13,9 +13,10 @@ macro_rules! rule {
     };
 }
 
+mod deadlines;
 mod places;
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashMap;
 
 use usher_audit::referee::{Fact, Referee};
 use usher_events::event::{EndedVisit, Event, ReleasedHold};
@@ -24,6 +25,7 @@ use usher_events::plan::Showing;
 use usher_events::policy::Policy;
 use usher_events::time::Timestamp;
 
+use crate::deadlines::Deadlines;
 use crate::places::Hall;
 
 /// The most members that one event lists.
@@ -39,14 +41,14 @@ pub struct RuleChecker {
     is_closed: bool,
     halls: HashMap<PlanName, Hall>,
     showings: HashMap<ShowingId, Showing>,
-    holds: HashSet<HoldId>,
+    deadlines: Deadlines,
     settled: HashMap<(HoldId, PaymentReference), bool>,
 }
 
 impl RuleChecker {
     pub fn new(opening: OpeningId) -> Self {
-        let (referee, last_at, policy, is_closed, halls, showings, holds, settled) = Default::default();
-        Self { referee, opening, last_at, policy, is_closed, halls, showings, holds, settled }
+        let (referee, last_at, policy, is_closed, halls, showings, deadlines, settled) = Default::default();
+        Self { referee, opening, last_at, policy, is_closed, halls, showings, deadlines, settled }
     }
 
     /// Checks and applies the next event. `wheelchair` is the request's flag, which no event records.
@@ -65,6 +67,7 @@ impl RuleChecker {
     /// A writer takes the partition over, which extends the running deadlines.
     pub fn taken_over(&mut self, at: Timestamp) {
         self.referee.taken_over(0, at);
+        self.deadlines.taken_over(at);
     }
 
     /// Whether a payment became a booking, once it is settled.
@@ -74,7 +77,7 @@ impl RuleChecker {
 
     /// Whether anybody ever had this hold.
     pub fn knows_hold(&self, hold: HoldId) -> bool {
-        self.holds.contains(&hold)
+        self.deadlines.holds.contains_key(&hold)
     }
 
     fn check_unaudited(&self, fact: Fact<'_>) -> Result<(), String> {
@@ -90,7 +93,7 @@ impl RuleChecker {
             withholds || !self.referee.has_pending_returns(&self.opening),
             "returned seats were not withheld"
         );
-        Ok(())
+        if fact.is_by_timer() { Ok(()) } else { self.deadlines.check_command(event) }
     }
 
     fn check_choice(&self, event: &Event, wheelchair: bool) -> Result<(), String> {
@@ -111,6 +114,7 @@ impl RuleChecker {
 
     fn record(&mut self, event: &Event) {
         self.last_at = event.at();
+        self.deadlines.record(event);
         let mut show =
             |showing: &Showing| drop(self.showings.insert(showing.showing.clone(), showing.clone()));
         match event {
@@ -125,7 +129,6 @@ impl RuleChecker {
             Event::ShowingAdded(event) => show(&event.showing),
             Event::ShowingChanged(event) => show(&event.showing),
             Event::HallChanged(event) => show(&event.showing),
-            Event::SeatsHeld(event) => drop(self.holds.insert(event.hold)),
             Event::BookingConfirmed(event) => {
                 self.settled.insert((event.hold, event.payment_reference.clone()), true);
             }

@@ -9,16 +9,16 @@ use usher_events::ids::{Actor, CommandId, Hash};
 use usher_events::time::Timestamp;
 use usher_log::record::{Offset, StoredRecord};
 use usher_opening::{Command, Decision, Due, Opening, Refusal, Request, Resource};
+use usher_rule_check::{RuleChecker, rule};
 
 use super::{Valid, has_all, same_state};
 use crate::simulation::crowd::opening;
-use crate::simulation::rules::Rules;
 use crate::simulation::world::{Answer, HALF_A_YEAR_S, World};
 
 /// What the log tells at one position.
 struct Replay<'a> {
     state: PartitionState,
-    rules: Rules,
+    rules: RuleChecker,
     /// Accepted commands so far: where, and of which content.
     effects: HashMap<CommandId, Hash>,
     taken_over_at: Timestamp,
@@ -32,7 +32,7 @@ struct Replay<'a> {
 pub(super) fn check(world: &World, records: &[StoredRecord], valid: &[Valid<'_>]) -> Result<(), String> {
     let mut replay = Replay {
         state: PartitionState::default(),
-        rules: Rules::default(),
+        rules: RuleChecker::new(opening()),
         effects: HashMap::new(),
         taken_over_at: Timestamp::default(),
         closed_at: None,

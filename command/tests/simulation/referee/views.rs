@@ -11,6 +11,7 @@ use usher_projector::judge::judge;
 use usher_projector::queue::QueueReader;
 use usher_projector::queue::memory::MemoryQueues;
 use usher_projector::store::{Checkpoint, Store, ViewError};
+use usher_rule_check::rule;
 
 use super::Valid;
 use crate::simulation::crowd::opening;

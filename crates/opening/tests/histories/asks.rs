@@ -12,15 +12,18 @@ use usher_events::ids::{
 use usher_events::plan::{Plan, Showing};
 use usher_events::time::Timestamp;
 use usher_opening::quicknet;
-use usher_opening::{Best, Command, Drawn, Joiner, Pseudonyms, Relax, Schedule, ShowingPatch};
+use usher_opening::{Best, Command, Drawn, Joiner, Pseudonyms, Relax, Request, Schedule, ShowingPatch};
 use uuid::Uuid;
 
 use crate::policies::{patch, policy};
 
 /// When the first history begins.
-pub(crate) const BEGIN: Timestamp = Timestamp(1_800_000_000_000);
-/// A round shortly before.
-const FIRST_ROUND: u64 = 35_732_000;
+pub(crate) const BEGIN: Timestamp = Timestamp(1_692_806_304_000);
+/// A real round of drand's quicknet, a minute after [`BEGIN`], because the audit verifies its signature.
+const ROUND: u64 = 1_000;
+const SIGNATURE: &str =
+    "b44679b9a59af2ec876b1a6b1ad52ea9b1615fc3982b19576350f93447cb1125e342b73a8dd2bacbe47e4b6b63ed5e39";
+const RANDOMNESS: &str = "fe290beca10872ef2fb164d2aa4442de4566183ec51c56ff3cd603d930e54fdd";
 /// The seed of the draw.
 pub(crate) const SEED: Hash = Hash([7; 32]);
 
@@ -140,6 +143,22 @@ fn of_holder(command: Command) -> Step {
 /// Who holds seats as `ticket`: its visitor, or an operator for the house.
 pub(crate) fn holder(ticket: Ticket) -> Actor {
     if ticket == Ticket::HOUSE { Actor::Operator("desk".into()) } else { Actor::Visitor(ticket) }
+}
+
+/// The actor that the audit is told. The HTTP API, not the aggregate, keeps others from sending staff commands.
+pub(crate) fn audited_actor(request: &Request) -> String {
+    use Command::*;
+    let is_queueing =
+        matches!(request.command, Join { .. } | JoinAs { .. } | JoinWith { .. } | JoinWaitlist { .. });
+    let is_visiting = matches!(request.command, Enter { .. } | Leave { .. } | LeaveWindow { .. });
+    let is_holding = matches!(
+        request.command,
+        Hold { .. } | HoldBest { .. } | Swap { .. } | Extend { .. } | Release { .. }
+    );
+    let is_paying = matches!(request.command, StartPayment { .. } | Confirm { .. } | Cancel { .. });
+    let is_kept =
+        is_queueing || is_visiting || is_holding || is_paying || matches!(request.actor, Actor::Timer(_));
+    if is_kept { request.actor.to_string() } else { "operator:desk".to_owned() }
 }
 
 fn ask(actor: Actor, command: Command) -> Step {
@@ -445,9 +464,7 @@ fn schedule() -> impl Strategy<Value = Schedule> {
 
 /// The round that comes out a minute after the beginning.
 fn beacon() -> Beacon {
-    let round_at = at(60);
-    let round = (1..).find(|round| quicknet::time_of(FIRST_ROUND + round) == Some(round_at)).unwrap();
-    Beacon { source: quicknet::SOURCE.to_owned(), round: FIRST_ROUND + round, round_at }
+    Beacon { source: quicknet::SOURCE.to_owned(), round: ROUND, round_at: at(60) }
 }
 
 /// That round, or one of its neighbours.
@@ -455,8 +472,8 @@ fn round(off: std::ops::Range<u64>) -> impl Strategy<Value = BeaconValue> {
     off.prop_map(|off| BeaconValue {
         source: quicknet::SOURCE.to_owned(),
         round: beacon().round + off,
-        randomness: Hash([6; 32]),
-        signature: "ab".repeat(48),
+        randomness: serde_json::from_value(json!(RANDOMNESS)).unwrap(),
+        signature: SIGNATURE.to_owned(),
     })
 }
 

@@ -10,10 +10,11 @@ use usher_events::ids::{
 };
 use usher_events::time::Timestamp;
 use usher_opening::{Command, Decision, Due, Fact, Opening, Refusal, Request, Resource, schedule_id};
+use usher_rule_check::{RuleChecker, rule};
 use uuid::Uuid;
 
-use crate::asks::{BEGIN, SEED, Step, holder, join};
-use crate::rules::Rules;
+use crate::asks::{BEGIN, SEED, Step, audited_actor, holder, join};
+use crate::faults::Checked;
 
 /// The most timers that may be due at once.
 const TIMERS: usize = 200;
@@ -27,12 +28,14 @@ pub(crate) enum Happened {
 }
 
 /// An opening and all that happened to it.
-#[derive(Debug, Clone)]
+#[derive(Debug)]
 pub(crate) struct Life {
+    /// What the rule checker was given, except takeovers.
+    pub(crate) checked: Vec<Checked>,
     pub(crate) opening: Opening,
     pub(crate) history: Vec<Happened>,
     now: Timestamp,
-    rules: Rules,
+    rules: RuleChecker,
     accepted: Vec<Request>,
     /// Ids that stay taken: by which content, and by whom.
     taken: HashMap<CommandId, (Hash, Option<Ticket>)>,
@@ -54,8 +57,9 @@ impl Life {
         Self {
             opening: Opening::default(),
             history: Vec::new(),
+            checked: Vec::new(),
             now: BEGIN,
-            rules: Rules::default(),
+            rules: RuleChecker::new(opening_id()),
             accepted: Vec::new(),
             taken: HashMap::new(),
         }
@@ -305,7 +309,9 @@ impl Life {
             let is_member = joiner.groups.iter().flatten().any(|group| required.contains(group));
             rule!(required.is_empty() || is_member, "{joiner:?} joined a presale for {required:?}");
         }
-        self.rules.apply(&event, &request.actor.to_string(), wheelchair)?;
+        let checked = Checked { event: event.clone(), actor: audited_actor(request), wheelchair };
+        self.rules.apply(&event, &checked.actor, wheelchair)?;
+        self.checked.push(checked);
         let numbering = request.command.drawn().map(|drawn| drawn.numbering.clone());
         let fact = Fact {
             command_id: request.id,

@@ -3,11 +3,8 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-#[macro_use]
-#[path = "../rules/mod.rs"]
-mod rules;
-
 mod asks;
+mod faults;
 mod greedy;
 mod life;
 mod policies;
@@ -75,8 +72,8 @@ proptest! {
         before in asks::history(60),
         after in asks::history(60),
     ) {
-        let mut life = lived(before)?;
-        let mut restored = life.clone();
+        let mut life = lived(before.clone())?;
+        let mut restored = lived(before)?;
         restored.opening = SHELF.with(|shelf| shelf.put(&life.opening)?.get()).unwrap();
         for step in after {
             let told = life.step(&step).map_err(TestCaseError::fail)?;

@@ -1,0 +1,66 @@
+//! Deadlines that no command may outlive. The audit relies on timer events for these, and excuses their absence
+//! during the draw and while a cancellation waits for an upgrade.
+
+use std::collections::HashMap;
+
+use usher_events::event::{Event, TAKEOVER_GRACE_S};
+use usher_events::ids::{HoldId, SeatId, ShowingId, Ticket};
+use usher_events::time::Timestamp;
+
+#[derive(Debug, Default)]
+pub(super) struct Deadlines {
+    /// Every hold so far, including those that ended.
+    pub(super) holds: HashMap<HoldId, Timestamp>,
+    admissions: HashMap<Ticket, Timestamp>,
+    withheld: HashMap<(ShowingId, SeatId), Timestamp>,
+}
+
+impl Deadlines {
+    pub(super) fn check_command(&self, event: &Event) -> Result<(), String> {
+        let deadline = match event {
+            Event::HoldReleased(event) => self.holds.get(&event.released.hold),
+            Event::HoldExtended(event) => self.holds.get(&event.hold),
+            Event::VisitorEntered(event) => self.admissions.get(&event.ticket),
+            _ => None,
+        };
+        let mut deadlines = deadline.into_iter().chain(self.withheld.values());
+        rule!(deadlines.all(|deadline| event.at() < *deadline), "{} came after a deadline", event.kind());
+        Ok(())
+    }
+
+    pub(super) fn record(&mut self, event: &Event) {
+        let mut forget = |showing: &ShowingId, seats: &[SeatId]| {
+            self.withheld.retain(|(of, seat), _| of != showing || !seats.contains(seat));
+        };
+        match event {
+            Event::SeatsHeld(event) => drop(self.holds.insert(event.hold, event.expires_at)),
+            Event::HoldExtended(event) => drop(self.holds.insert(event.hold, event.expires_at)),
+            Event::PaymentStarted(event) => self.holds.extend(event.pay_by.map(|at| (event.hold, at))),
+            Event::VisitorsAdmitted(event) => {
+                self.admissions.extend(event.admitted.iter().map(|it| (it.ticket, event.enter_by)));
+            }
+            Event::TicketMoved(event) => {
+                let deadline = self.admissions.remove(&event.from);
+                self.admissions.extend(deadline.map(|at| (event.to, at)));
+            }
+            Event::SeatsBlocked(event) => {
+                forget(&event.showing, &event.kept);
+                for seat in &event.seats {
+                    self.withheld.extend(event.until.map(|at| ((event.showing.clone(), seat.clone()), at)));
+                }
+            }
+            Event::SeatsUnblocked(event) => forget(&event.showing, &event.seats),
+            Event::HouseSeatsReleased(event) => forget(&event.showing.showing, &event.unblocked),
+            Event::HallChanged(event) if event.fresh => {
+                self.withheld.retain(|(of, _), _| *of != event.showing.showing);
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn taken_over(&mut self, at: Timestamp) {
+        for deadline in self.holds.values_mut().chain(self.admissions.values_mut()) {
+            *deadline = at.plus_s(TAKEOVER_GRACE_S).max(*deadline);
+        }
+    }
+}
