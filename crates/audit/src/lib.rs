@@ -1,9 +1,10 @@
-//! Checks of what usher did, for whoever does not trust it: it shares no code
-//! with the writer or with what draws, so that a fault there is not repeated
-//! here. What it has in common with them is how events are written.
+//! Checks of what usher did, for whoever does not trust it. It implements the rules and the draw again, so that
+//! a bug in the writer is not repeated here. It shares event types, validators and pricing with the writer;
+//! `docs/audit-rules.md` has the full list.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
+mod deadlines;
 mod deprecated;
 pub mod draw;
 pub mod evidence;

@@ -1,5 +1,4 @@
-//! The rules, checked from the log alone by code that shares nothing with the
-//! writer's.
+//! The rules, checked from the log alone by a second implementation of them.
 //!
 //! Feed it the events that count, in order; it remembers what broke. `sale.rs` lists the check of each event type.
 //! A new rule of the aggregate needs its counterpart here: `tests/mutants` fails until the two agree.

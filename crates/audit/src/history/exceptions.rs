@@ -8,6 +8,7 @@ use usher_events::policy::{Join, Payment, Phase, Policy};
 use usher_events::time::Timestamp;
 
 use super::{Act, Booking, History, Hold, HoldChange, How, Moment};
+use crate::deadlines;
 
 /// A rule without whose change a booking could not have been made as it was.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -130,7 +131,8 @@ impl History {
         }
         if let Some(starts_at) = self.showing_at(hold.showing, chosen).map(|showing| showing.starts_at) {
             check("sold_until_s", hold.began(), &|was, now| {
-                now.sold_until_s > was.sold_until_s && hold.began().at >= was.sold_until(starts_at)
+                now.sold_until_s > was.sold_until_s
+                    && !deadlines::allows_sale(was, starts_at, hold.began().at)
             });
         }
 

@@ -19,6 +19,7 @@ use super::list::{Keyed, List};
 use super::payments::are_same;
 use super::sale::Sale;
 use super::seats::{BLOCKED, FREE};
+use crate::deadlines;
 
 const MAX_DOOR_CHARS: usize = 60;
 
@@ -212,9 +213,9 @@ impl Sale {
                 if !self.people.later_tickets.contains(&(person, name)) {
                     check.actor(&[By::Visitor(self.tickets.list[person].prefix())]);
                 }
-                let until = self.policy.cancel_until(self.seats.shown(hold.showing).showing.starts_at);
-                check
-                    .require(until.is_some_and(|until| check.at < until), "time left under `cancel_until_s`");
+                let starts_at = self.seats.shown(hold.showing).showing.starts_at;
+                let is_in_time = deadlines::allows_cancellation(&self.policy, starts_at, check.at);
+                check.require(is_in_time, "time left under `cancel_until_s`");
                 let is_in = |known: &CheckIn| {
                     known.seats.is_empty() || known.seats.iter().any(|seat| event.freed.contains(seat))
                 };

@@ -13,6 +13,7 @@ use super::Broken;
 use super::check::Check;
 use super::hall::{Hall, Reserved};
 use super::sale::Sale;
+use crate::deadlines;
 
 /// A seat's holder is one of these, or the index of a hold. A booking's seats stay with its hold.
 pub(super) const FREE: u32 = u32::MAX;
@@ -65,7 +66,7 @@ impl Shown {
     }
 
     pub(super) fn is_on_sale(&self, policy: &Policy, at: Timestamp) -> bool {
-        !self.showing.cancelled && at < policy.sold_until(self.showing.starts_at)
+        !self.showing.cancelled && deadlines::allows_sale(policy, self.showing.starts_at, at)
     }
 
     /// Whether a visitor may have `seat` as one of `chosen`.
@@ -77,7 +78,7 @@ impl Shown {
         chosen: &[u32],
         has_wheelchair: bool,
     ) -> bool {
-        let is_kept = policy.wheelchair_until(self.showing.starts_at).map(|until| at < until);
+        let is_kept = deadlines::reserves_wheelchair_spaces(policy, self.showing.starts_at, at);
         match self.hall.reserved.get(&seat) {
             None => true,
             Some(Reserved::House) => self.released.contains(&seat),

@@ -5,6 +5,7 @@ use usher_events::ids::{ActedBy, SeatId};
 use usher_events::plan::{SeatKind, Showing};
 
 use super::{Narrator, Statement, sentences, statement};
+use crate::deadlines;
 use crate::history::{Act, Moment};
 use crate::messages::say;
 
@@ -149,7 +150,7 @@ impl<'a> Narrator<'a> {
         let is_over = history.closed().is_some_and(|closed| closed <= when)
             || history
                 .policy_in_force(when)
-                .is_some_and(|policy| policy.sold_until(version.starts_at) <= when.at);
+                .is_some_and(|policy| !deadlines::allows_sale(policy, version.starts_at, when.at));
         if version.cancelled {
             "why-at-cancelled"
         } else if is_kept || !history.is_for_sale(showing, seat, when) {
