@@ -4,8 +4,7 @@
 //     (cd web/tests && npm ci) && PAGES_BINARY=target/release/usher node benches/click.mjs [SEATS...]
 
 import { appendFileSync } from "node:fs";
-import { largeHall } from "../web/tests/halls.mjs";
-import { DESKTOP, Service, done, launch, scene, visitor } from "../web/tests/service.mjs";
+import { DESKTOP, Service, done, largeHall, launch, scene, visitor } from "../web/tests/support/index.mjs";
 
 const SIZES = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [60_000];
 const TARGET_MS = 50;

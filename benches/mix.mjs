@@ -8,12 +8,11 @@
 // lengthen the polling intervals, so that the time that a busy browser takes to respond matters little.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { createServer, request } from "node:http";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { BINARY, DESKTOP, KEY, PATIENCE_MS, Service, done, launch, scene, visitor } from "../web/tests/service.mjs";
+import {
+  BINARY, DESKTOP, KEY, Service, Subprocess, done, forward, launch, listen, scene, visitor,
+} from "../web/tests/support/index.mjs";
 
 const OPENING = "mix";
 const PAGES = 6;
@@ -51,23 +50,17 @@ const slowed = (content) => content.replace(/"poll_after_ms":\d+/, `"poll_after_
 async function countingProxy(origin, rewrite = (_, body) => body) {
   /** @type {string[]} */
   const lines = [];
-  const server = createServer(async (asked, response) => {
+  const proxy = await listen(async (asked, response) => {
     const { method, url = "" } = asked;
     const line = `${method} ${url}`;
     lines.push(line);
     if (url.includes("/updates")) return void response.writeHead(503).end();
     const body = rewrite(line, await text(asked));
     const headers = { ...asked.headers, "content-length": Buffer.byteLength(body), "accept-encoding": "identity" };
-    const passed = request(origin + url, { method, headers }, (answer) => {
-      delete answer.headers["content-length"];
-      response.writeHead(answer.statusCode ?? 502, answer.headers);
-      text(answer).then((content) => response.end(slowed(content)), () => response.destroy());
-    });
-    passed.on("error", () => response.destroy()).end(body);
+    forward(response, origin + url, { headers, body, rewrite: slowed });
   });
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
-  return { lines, base: `http://127.0.0.1:${port}`, close: () => server.close().closeAllConnections() };
+  proxy.server.unref();
+  return { ...proxy, lines };
 }
 
 /** Gives the rehearsal's opening a long lobby and default deadlines. @param {string} line @param {string} body */
@@ -88,11 +81,9 @@ const service = await Service.start();
 const [browser, crowd] = [await launch(), await countingProxy(service.base, withLongLobby)];
 const plain = ["listen", "reload", "away", "leave", "no-show", "repeat", "cut"].map((habit) => `--${habit}=0`);
 const flags = [`--url=${crowd.base}`, `--opening=${OPENING}`, `--visitors=${SIMULATED}`, "--seats=20", "--over=4", ...plain];
-const rehearsal = spawn(BINARY, ["rehearse", ...flags], { env: { USHER_AUTH__OPERATOR_KEY: KEY }, stdio: "ignore" });
+const rehearsal = new Subprocess(BINARY, ["rehearse", ...flags], { env: { USHER_AUTH__OPERATOR_KEY: KEY } });
 try {
-  for (const end = Date.now() + PATIENCE_MS; count(crowd, 0, "draw") < SIMULATED; await sleep(100)) {
-    assert.ok(Date.now() < end && rehearsal.exitCode === null, "the simulated visitors did not join");
-  }
+  await rehearsal.waitUntil("the simulated visitors have joined", () => count(crowd, 0, "draw") >= SIMULATED);
   const pages = await Promise.all(Array.from({ length: PAGES }, async () => {
     const [proxy, context] = [await countingProxy(service.base), await visitor(browser, DESKTOP)];
     const page = await context.newPage();
@@ -122,7 +113,7 @@ try {
   await done(...pages.map(({ context }) => context));
   pages.forEach((page) => page.close());
 } finally {
-  rehearsal.kill("SIGKILL");
+  await rehearsal.stop("SIGKILL");
   crowd.close();
   await browser.close();
   await service.stop();

@@ -12,12 +12,10 @@
 // the draw (web/tests/waiting-room/simulated-crowd.mjs).
 
 import assert from "node:assert/strict";
-import { createHash, randomBytes } from "node:crypto";
-import { once } from "node:events";
 import { appendFileSync } from "node:fs";
-import { createServer, request } from "node:http";
-import { text } from "node:stream/consumers";
-import { DESKTOP, Service, done, launch, scene, visitor } from "../web/tests/service.mjs";
+import {
+  DESKTOP, HOUR_S, Service, done, forward, getJson, joins, known, launch, listen, scene, visitor,
+} from "../web/tests/support/index.mjs";
 import { SimulatedCrowd, UNCACHEABLE, intervals } from "../web/tests/waiting-room/simulated-crowd.mjs";
 
 const QUEUE = 1_000_000;
@@ -26,7 +24,6 @@ const PEAK_TARGET = 20_000;
 const LISTENING = 0.2;
 /** The last has the longest intervals, and stands for all behind it. */
 const POSITIONS = [0, 300, 2_000, 15_000, 45_000, 95_000];
-const HOUR_S = 3_600;
 /** The requests that are made once fall into this time after the number is known. */
 const SETTLE_S = 65;
 /** After this many more requests, the rest of the hour is extrapolated. */
@@ -99,49 +96,36 @@ const inLargeQueue = (body, ahead) => body
 async function countingProxy(origin, ahead, streams) {
   /** @type {{url: string, isCacheable: boolean}[]} */
   const requests = [];
-  const server = createServer((asked, answer) => {
-    const { method, url = "", headers } = asked;
+  const proxy = await listen(({ url = "", headers }, answer) => {
     const counted = { url, isCacheable: false };
     requests.push(counted);
-    const isStream = url.includes("/updates");
-    if (isStream && !streams) return void answer.writeHead(503).end();
-    const passed = request(origin + url, { method, headers: { ...headers, "accept-encoding": "identity" } }, (told) => {
-      counted.isCacheable = /public, max-age=[1-9]/.test(told.headers["cache-control"] ?? "");
-      delete told.headers["content-length"];
-      answer.writeHead(told.statusCode ?? 502, told.headers);
-      if (isStream) told.setEncoding("utf8").on("data", (events) => answer.write(inLargeQueue(events, ahead)));
-      else text(told).then((body) => answer.end(inLargeQueue(body, ahead)), () => answer.destroy());
+    if (url.includes("/updates") && !streams) return void answer.writeHead(503).end();
+    const upstream = forward(answer, origin + url, {
+      headers: { ...headers, "accept-encoding": "identity" },
+      rewrite: (body) => inLargeQueue(body, ahead),
     });
-    passed.on("error", () => answer.destroy());
-    answer.on("close", () => answer.writableEnded || passed.destroy());
-    asked.pipe(passed);
+    upstream.on("response", (told) => {
+      counted.isCacheable = /public, max-age=[1-9]/.test(told.headers["cache-control"] ?? "");
+    });
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
-  return { requests, base: `http://127.0.0.1:${port}`, close: () => server.close().closeAllConnections() };
+  return { ...proxy, requests };
 }
-
-/** @param {Service} service @param {string} path @param {RequestInit} [options] */
-const call = async (service, path, options) => (await fetch(`${service.base}/v1/openings/${path}`, options)).json();
 
 /** Holds the lobby's draw, and waits until the view has it. @param {Service} service @param {string} opening */
 async function draw(service, opening) {
   const { as_of: asOf } = await service.openNow(opening);
-  for (let tries = 0; (await call(service, `${opening}?after=${asOf}`)).admitted === 0; tries++) assert.ok(tries < 10_000, "nobody was admitted");
+  await known(service, opening, `?after=${asOf}`, ({ admitted }) => admitted > 0);
 }
 
 /** Fails if the modelled intervals differ from those of a real queue. @param {Service} service */
 async function checkIntervals(service) {
   const opening = await service.schedule({ opensInS: 0, policy: { capacity: 1 } });
-  const join = async () => {
-    const secret = randomBytes(32);
-    const path = `${opening}/tickets/${createHash("sha256").update(secret).digest("hex")}`;
-    return { secret, path, asOf: (await call(service, path, { method: "PUT" })).as_of };
-  };
+  const join = () => joins(service, opening);
   for (let batch = 0; batch < 11; batch++) await Promise.all(Array.from({ length: 50 }, join));
-  const { secret, path, asOf } = await join();
-  const [status, ticket] = [await call(service, `${opening}?after=${asOf}`), await call(service, `${path}?after=${asOf}`)];
-  const heartbeat = await call(service, `${path}/presence`, { method: "POST", headers: { authorization: `Bearer ${secret.toString("base64url")}` } });
+  const last = await join();
+  const status = await getJson(service, `${opening}?after=${last.asOf}`);
+  const ticket = await getJson(service, `${opening}/tickets/${last.ticket}?after=${last.asOf}`);
+  const heartbeat = await last.asks("POST", `tickets/${last.ticket}/presence`);
   assert.equal(status.poll_after_ms, intervals.statusMs(status.waiting));
   assert.equal(status.poll_within_ms * 0.8, intervals.statusMs(QUEUE));
   assert.equal(ticket.poll_after_ms, intervals.ticketMs(ticket.ahead));

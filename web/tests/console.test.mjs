@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { after, before, test } from "node:test";
-import { agree, books, goTo, joins, known, looksWhole, says, signIn, signedIn } from "./console/console.mjs";
+import { agree, books, goTo, joins, known, looksWhole, says, signIn, signedIn } from "./support/index.mjs";
 import { DESKTOP, KEY, PHONE, Service, done, launch, open, visitor } from "./service.mjs";
 
 let service;

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { goTo, says, signedIn } from "./console/console.mjs";
+import { goTo, says, signedIn } from "./support/index.mjs";
 import { protectSites } from "./gate/acceptance.mjs";
 import { twoHalls } from "./halls.mjs";
 import { BINARY, DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";

@@ -2,19 +2,16 @@
 // The rules against scripts over the API, and the script that `usher rehearse` simulates. No browser.
 
 import assert from "node:assert/strict";
-import { execFile, spawn } from "node:child_process";
-import { createHash, generateKeyPairSync, randomBytes, randomUUID, sign } from "node:crypto";
+import { generateKeyPairSync, randomUUID, sign } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { createServer, request } from "node:http";
-import { tmpdir } from "node:os";
+import { readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { describe, test } from "node:test";
-import { setTimeout as pause } from "node:timers/promises";
-import { promisify } from "node:util";
-import { known } from "../console/console.mjs";
-import { BINARY, KEY, PATIENCE_MS, Service } from "../service.mjs";
+import {
+  KEY, PATIENCE_MS, Service, enterAndHold, forward, inSeconds, joinFrom, known, listen, runUsher, serviceAt, startUsher,
+  tempDir, waitForState, waitUntil,
+} from "../support/index.mjs";
 
 /** @typedef {import("node:test").TestContext} Context */
 
@@ -24,52 +21,12 @@ const [HOUSEHOLD, NEIGHBOUR, SCHOOL, SCRIPT] = ["2001:db8:aaaa:1:", "2001:db8:aa
 /** More than the 4,096 that one event can list. */
 const SCRIPT_TICKETS = 4_100;
 
-/** @type {(service: Service, opening: string, path?: string, fits?: (document?: any) => boolean) => Promise<any>} */
-const read = /** @type {any} */ (known);
-const inSeconds = (/** @type {number} */ seconds) => new Date(Date.now() + seconds * 1_000).toISOString();
-
-/** @param {Context} t */
-function scratch(t) {
-  const dir = mkdtempSync(join(tmpdir(), "usher-scripts-"));
-  t.after(() => rmSync(dir, { recursive: true, maxRetries: 3 }));
-  return dir;
-}
-
-/** Serves `handle` on loopback, and returns its URL.
- * @param {Context} t @param {import("node:http").RequestListener} handle */
-async function listening(t, handle) {
-  const server = createServer(handle).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  t.after(() => server.close().closeAllConnections());
-  return `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
-}
-
-/** A `serve` that can be restarted, and whose log lines are kept. */
-class Restartable extends Service {
-  base = "";
-  lines = "";
-  /** @type {import("node:child_process").ChildProcess | undefined} */
-  #child;
-
-  /** @param {Record<string, string>} env */
-  async launch(env) {
-    const child = this.#child = spawn(BINARY, ["serve"], { env, stdio: ["ignore", "ignore", "pipe"] });
-    const from = this.lines.length;
-    this.base = await new Promise((done, failed) => {
-      child.stderr.on("data", (data) => {
-        this.lines += data;
-        const address = / listening .*?(127\.0\.0\.1:\d+).*\n/.exec(this.lines.slice(from))?.[1];
-        if (address) done(`http://${address}`);
-      });
-      child.on("exit", () => failed(new Error(`usher ended: ${this.lines}`)));
-    });
-    while (!(await fetch(`${this.base}/health/ready`)).ok) await pause(20);
-  }
-
-  async stop() {
-    const child = this.#child;
-    if (child?.kill()) await once(child, "close");
-  }
+/** Starts `usher serve` and waits until it is ready. @param {Context} t @param {Record<string, string>} env */
+async function startReady(t, env) {
+  const usher = await startUsher(env);
+  t.after(() => usher.stop());
+  await usher.waitUntil("it is ready", async () => (await fetch(`${usher.base}/health/ready`)).ok);
+  return usher;
 }
 
 /** @param {string} sub @param {string[]} groups */
@@ -80,22 +37,8 @@ function claim(sub, groups = []) {
   return `${signed}.${sign(null, Buffer.from(signed), SHOP.privateKey).toString("base64url")}`;
 }
 
-/** Joins from an address. `outcome` is `joined` or the problem. It avoids `fetch`, which costs several times as much.
- * @param {Restartable} service @param {string} opening @param {string} from @param {string} [signed] */
-async function joinFrom(service, opening, from, signed) {
-  const secret = randomBytes(32);
-  const ticket = createHash("sha256").update(secret).digest("hex");
-  const headers = { "x-forwarded-for": from, "content-type": "application/json" };
-  const asked = request(`${service.base}/v1/openings/${opening}/tickets/${ticket}`, { method: "PUT", headers });
-  const [answer] = await once(asked.end(JSON.stringify({ claim: signed })), "response");
-  const body = /** @type {any} */ (await json(answer));
-  /** @type {(method: string, path: string, body?: object) => Promise<any>} */
-  const asks = (method, path, sent) => service.operate(method, `${opening}/${path}`, sent, secret.toString("base64url"));
-  return { ticket, asks, body, outcome: answer.statusCode === 201 ? "joined" : body.type.split(":").at(-1) };
-}
-
 /** Fills a lobby from a household, a school and a script, and returns the script's source and first ticket.
- * @param {Restartable} service @param {string} opening */
+ * @param {Service} service @param {string} opening */
 async function fillLobby(service, opening) {
   const outcomes = [];
   for (const from of [`${HOUSEHOLD}:1`, `${HOUSEHOLD}ffff::2`, `${NEIGHBOUR}:1`, `${SCHOOL}9`, `${SCHOOL}9`, `${SCHOOL}9`]) {
@@ -103,7 +46,7 @@ async function fillLobby(service, opening) {
   }
   assert.deepEqual(outcomes, Array(6).fill("joined"));
   const { outcome, body } = await joinFrom(service, opening, `${HOUSEHOLD}:3`);
-  assert.deepEqual([outcome, body.max_tickets, body.retry_at], ["source-limit", 2, (await read(service, opening)).opens_at]);
+  assert.deepEqual([outcome, body.max_tickets, body.retry_at], ["source-limit", 2, (await known(service, opening)).opens_at]);
   assert.equal((await joinFrom(service, opening, `${HOUSEHOLD}:3`, claim("sister"))).outcome, "joined");
 
   const first = await joinFrom(service, opening, SCRIPT);
@@ -123,7 +66,7 @@ async function fillLobby(service, opening) {
 }
 
 /** Sells a presale out, starts the general sale, and returns the booking and a fan on the waitlist.
- * @param {Restartable} service @param {string} opening */
+ * @param {Service} service @param {string} opening */
 async function sellOut(service, opening) {
   assert.equal((await joinFrom(service, opening, `${NEIGHBOUR}:1`)).outcome, "claim-needed");
   const { outcome, body } = await joinFrom(service, opening, `${NEIGHBOUR}:1`, claim("guest", ["other"]));
@@ -131,10 +74,8 @@ async function sellOut(service, opening) {
   assert.ok(Date.parse(body.retry_at) > Date.now(), "it names the next phase");
   await service.openNow(opening);
   const member = await joinFrom(service, opening, `${HOUSEHOLD}:1`, claim("member", ["other", "club"]));
-  await read(service, opening, `/tickets/${member.ticket}`, ({ state }) => state === "admitted");
-  const [hold, booking] = [randomUUID(), randomUUID()];
-  await member.asks("PUT", `tickets/${member.ticket}/entry`);
-  await member.asks("PUT", `holds/${hold}`, { showing: "evening", seats: ["G6", "G7", "G8"] });
+  const hold = await enterAndHold(service, opening, member, { showing: "evening", seats: ["G6", "G7", "G8"] });
+  const booking = randomUUID();
   await member.asks("PUT", `bookings/${booking}`, { hold, payment_reference: "none" });
 
   // A phase must start in the future, and how far that is depends on the machine.
@@ -143,35 +84,33 @@ async function sellOut(service, opening) {
     const phases = [{ starts_at: inSeconds(lead), join: "anyone" }];
     if (await service.operate("PATCH", `${opening}/policy`, { phases }).catch(tooLate)) break;
   }
-  await read(service, opening, "", ({ rules }) => !rules.next_phase_at);
+  await known(service, opening, "", ({ rules }) => !rules.next_phase_at);
   const fan = await joinFrom(service, opening, `${NEIGHBOUR}:1`);
   // On a slow machine the fan may be away by now. The request counts as a heartbeat, which brings them back.
   const isAway = (/** @type {Error} */ error) => assert.match(error.message, /not-waiting/);
-  while (!await fan.asks("PUT", `tickets/${fan.ticket}/waitlist`).catch(isAway)) await pause(100);
+  await waitUntil("the fan is on the waitlist", () => fan.asks("PUT", `tickets/${fan.ticket}/waitlist`).catch(isAway));
   return { booking, fan };
 }
 
 test("limits, removals, phases and the waitlist hold across a restart, and no address is stored", LONG, async (t) => {
-  const service = new Restartable();
-  t.after(() => service.stop());
-  const dir = scratch(t);
+  const dir = tempDir();
   const [data, jwks, shop] = [join(dir, "data"), join(dir, "shop.json"), new EventTarget()];
   writeFileSync(jwks, JSON.stringify({ keys: [{ ...SHOP.publicKey.export({ format: "jwk" }), alg: "EdDSA", kid: "a" }] }));
-  const url = await listening(t, async (asked, answer) => {
+  const receiver = await listen(async (asked, answer) => {
     shop.dispatchEvent(new CustomEvent("webhook", { detail: await json(asked) }));
     answer.end();
   });
+  t.after(receiver.close);
   const secret = `whsec_${btoa("a secret of the shop, long enough")}`;
   const env = {
-    USHER_HTTP__LISTEN: "127.0.0.1:0",
     USHER_DATA__DIR: data,
-    USHER_AUTH__OPERATOR_KEY: KEY,
     USHER_CLAIMS__ISSUERS: `[{issuer = "shop", audience = "usher", jwks = "${jwks}"}]`,
     USHER_LIMITS__EXEMPT_NETWORKS: `["${SCHOOL}0/24"]`,
-    USHER_WEBHOOKS__RECEIVERS: `[{name = "shop", url = "${url}", secrets = ["${secret}"], types = ["visitor.admitted"]}]`,
+    USHER_WEBHOOKS__RECEIVERS: `[{name = "shop", url = "${receiver.base}", secrets = ["${secret}"], types = ["visitor.admitted"]}]`,
   };
   const webhook = once(shop, "webhook");
-  await service.launch(env);
+  const firstRun = await startReady(t, env);
+  const service = serviceAt(firstRun.base);
   const lobby = await service.schedule({ opensInS: 1_800, policy: { max_per_source: 2, max_per_source_after_draw: 3 } });
   const sale = await service.schedule({ opensInS: 1_800, policy: {
     join: "claim", groups: ["club"], phases: [{ starts_at: inSeconds(3_000), join: "anyone" }], max_per_source: 2,
@@ -180,8 +119,9 @@ test("limits, removals, phases and the waitlist hold across a restart, and no ad
   const { booking, fan } = await sellOut(service, sale);
   const { source, first } = await fillLobby(service, lobby);
 
-  await service.stop();
-  await service.launch(env);
+  await firstRun.stop();
+  const secondRun = await startReady(t, env);
+  service.base = secondRun.base;
 
   assert.equal((await joinFrom(service, lobby, `${HOUSEHOLD}:4`)).outcome, "source-limit");
   const removal = `${lobby}/sources/${source}/tickets?block=true`;
@@ -191,8 +131,8 @@ test("limits, removals, phases and the waitlist hold across a restart, and no ad
   assert.deepEqual([removed.tickets, removed.removed, removed.rule], [0, SCRIPT_TICKETS, "blocked"]);
   assert.equal((await joinFrom(service, lobby, SCRIPT)).outcome, "source-blocked");
   assert.equal((await service.operate("POST", `${lobby}/source-reports`)).tickets, 7);
-  await read(service, lobby, `/tickets/${first.ticket}`, ({ state }) => state === "spent");
-  const { events } = await read(service, lobby, `/tickets/${first.ticket}/history`, (history) => history.events.at(-1).reason);
+  await waitForState(service, lobby, `/tickets/${first.ticket}`, "spent");
+  const { events } = await known(service, lobby, `/tickets/${first.ticket}/history`, (history) => history.events.at(-1).reason);
   assert.deepEqual([events.at(-1).event, events.at(-1).reason], ["TicketsRemoved", reason]);
   await service.openNow(lobby);
   assert.equal((await joinFrom(service, lobby, `${HOUSEHOLD}:4`)).body.number, 8, "behind a draw without the script");
@@ -205,13 +145,15 @@ test("limits, removals, phases and the waitlist hold across a restart, and no ad
   await fan.asks("PUT", `tickets/${fan.ticket}/entry`);
   await fan.asks("PUT", `holds/${randomUUID()}`, { showing: "evening", seats: ["G7"] });
 
-  await service.stop();
+  await secondRun.stop();
+  const log = firstRun.stderr + secondRun.stderr;
   const files = readdirSync(data, { recursive: true, encoding: "utf8" }).map((name) => join(data, name));
   const stored = Buffer.concat(files.filter((file) => statSync(file).isFile()).map((file) => readFileSync(file)));
   for (const text of [source, "on sale again after a random delay"]) assert.ok(stored.includes(text), `${text} is not stored`);
-  for (const address of ["2001:db8", SCHOOL, SCRIPT]) assert.ok(!stored.includes(address) && !service.lines.includes(address), address);
+  for (const address of ["2001:db8", SCHOOL, SCRIPT]) assert.ok(!stored.includes(address) && !log.includes(address), address);
   assert.ok(!stored.includes(Buffer.from("20010db8aaaa0001", "hex")));
-  const { stdout } = await promisify(execFile)(BINARY, ["audit", "check", "--log", data], { env: {} });
+  const { code, stdout, stderr } = await runUsher(["audit", "check", "--log", data]);
+  assert.equal(code, 0, stdout + stderr);
   assert.match(stdout, /Every rule held/);
 });
 
@@ -222,8 +164,8 @@ const PROMPT = ["--over=4", "--visit=1", "--no-show=0", "--no-pay=0", "--pay-lat
  * @param {Context} t @param {string[]} flags */
 async function rehearse(t, flags) {
   const env = { USHER_AUTH__OPERATOR_KEY: KEY, USHER_LOG__PARTITIONS: "1" };
-  const running = promisify(execFile)(BINARY, ["rehearse", "--json=-", ...PROMPT, ...flags], { env, signal: t.signal });
-  const { code = 0, stdout, stderr } = await running.catch((error) => error);
+  const args = ["rehearse", "--json=-", ...PROMPT, ...flags];
+  const { code, stdout, stderr } = await runUsher(args, { env, signal: t.signal });
   assert.ok(stdout, stderr);
   return { code, ...JSON.parse(stdout) };
 }
@@ -231,7 +173,7 @@ async function rehearse(t, flags) {
 describe("usher rehearse", { concurrency: true }, () => {
   test("holds a script to the limit, and fans lose nothing, in a draft with a presale and delayed returns", LONG, async (t) => {
     const seats = Array.from({ length: 8 }, (_, at) => ({ seat_guid: `A${at}`, category: "All" }));
-    const draft = join(scratch(t), "draft.json");
+    const draft = join(tempDir(), "draft.json");
     writeFileSync(draft, JSON.stringify({
       title: "Presale",
       policy: {
@@ -253,16 +195,13 @@ describe("usher rehearse", { concurrency: true }, () => {
   });
 
   test("keeps the limit where a deployment takes its addresses, and otherwise says that it is off", LONG, async (t) => {
-    const service = /** @type {Service & {base: string}} */ (await Service.start());
+    const service = await Service.start();
     t.after(() => service.stop());
-    const proxy = await listening(t, (asked, answer) => {
-      const headers = { ...asked.headers, "x-forwarded-for": SCRIPT };
-      const passed = request(service.base + asked.url, { method: asked.method, headers }, (told) => {
-        told.pipe(answer.writeHead(told.statusCode ?? 502, told.headers));
-      });
-      asked.pipe(passed.on("error", () => answer.destroy()));
+    const proxy = await listen(({ url, headers }, response) => {
+      forward(response, service.base + url, { headers: { ...headers, "x-forwarded-for": SCRIPT } });
     });
-    const [direct, proxied] = await Promise.all([service.base, proxy].map((url, at) =>
+    t.after(proxy.close);
+    const [direct, proxied] = await Promise.all([service.base, proxy.base].map((url, at) =>
       rehearse(t, [`--url=${url}`, `--opening=rehearsal-${at}`, "--visitors=5", "--listen=0", "--max-per-source=1"])));
     assert.deepEqual([direct.rehearsed.max_per_source, direct.rehearsed.notes], [1, []]);
     assert.equal(proxied.rehearsed.max_per_source, null);

@@ -2,27 +2,20 @@
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
 import { Validator } from "@seriousme/openapi-schema-validator";
-import { Service } from "../service.mjs";
+import { Service, tempDir } from "../support/index.mjs";
 
 const run = promisify(execFile);
 const ROOT = new URL("../../..", import.meta.url).pathname;
 
+const project = tempDir();
 let service;
-let project;
-before(async () => {
-  service = await Service.start();
-  project = await mkdtemp(join(tmpdir(), "usher-client-"));
-});
-after(async () => {
-  await service.stop();
-  await rm(project, { recursive: true });
-});
+before(async () => { service = await Service.start(); });
+after(() => service?.stop());
 
 test("what usher says of itself is valid, each operation has a name of its own, and the client's types are of today", async () => {
   const document = await (await fetch(`${service.base}/openapi.json`)).json();

@@ -2,23 +2,19 @@
 // The README's first command, over the API: the crowd, its limits, and what the terminal prints.
 
 import assert from "node:assert/strict";
-import { execFile, spawn } from "node:child_process";
+import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { on, once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { createInterface } from "node:readline";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { joins, known } from "../console/console.mjs";
-import { BINARY, KEY, PATIENCE_MS, Service } from "../service.mjs";
+import {
+  BINARY, KEY, PATIENCE_MS, Subprocess, enterAndHold, inHours, joins, known, serviceAt, tempDir,
+} from "../support/index.mjs";
+
+/** @typedef {import("../support/index.mjs").Service} Service */
 
 const README = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
 const FIRST_COMMAND = README.split("```sh\n")[1].split("\n")[0];
-
-/** @type {(service: Service, opening: string, path?: string, fits?: (document?: any) => boolean) => Promise<any>} */
-const read = /** @type {any} */ (known);
 
 /** Runs the README's first command in `cwd`.
  * @param {import("node:test").TestContext} t
@@ -32,38 +28,33 @@ function start(t, cwd) {
     USHER_LIMITS__JOINS_PER_OPENING_PER_SECOND: "1",
     USHER_TRACE__FILTER: "error",
   };
-  const child = spawn(BINARY, FIRST_COMMAND.split(" ").slice(2), { cwd, env, stdio: ["ignore", "pipe", "inherit"] });
-  t.after(() => void child.kill("SIGKILL"));
-  const lines = on(createInterface({ input: child.stdout }), "line", { close: ["close"] });
+  const usher = new Subprocess(BINARY, FIRST_COMMAND.split(" ").slice(2), { cwd, env });
+  t.after(() => usher.stop("SIGKILL"));
+  let linesRead = 0;
 
   /** The next line that contains `text`.
    * @param {string} text */
-  async function printed(text) {
-    for (let next = await lines.next(); !next.done; next = await lines.next()) {
-      const line = String(next.value[0]);
-      if (line.includes(text)) return line;
-    }
-    throw new Error(`usher ended without printing "${text}"`);
-  }
+  const printed = (text) => usher.waitUntil(`it prints "${text}"`, () => {
+    const lines = usher.stdout.split("\n").slice(linesRead, -1);
+    const index = lines.findIndex((line) => line.includes(text));
+    linesRead += index + 1;
+    return lines[index];
+  });
 
   return {
     /** The next instructions in the terminal. */
     async instructions() {
       const url = new URL((await printed("/openings/")).split(" ").at(-1) ?? "");
-      const service = Object.assign(new Service(), { base: url.origin });
-      return { service, opening: url.pathname.split("/")[2], audit: await printed(" audit ") };
+      return { service: serviceAt(url.origin), opening: url.pathname.split("/")[2], audit: await printed(" audit ") };
     },
-    async interrupt() {
-      child.kill("SIGINT");
-      assert.deepEqual(await once(child, "exit"), [0, null]);
-    },
+    interrupt: async () => assert.equal(await usher.stop("SIGINT"), 0),
   };
 }
 
 /** The opening's status, once the crowd is in its queue.
  * @param {Service} service
  * @param {string} opening */
-const crowded = (service, opening) => read(service, opening, "", ({ lobby, waiting }) => lobby + waiting >= 5);
+const crowded = (service, opening) => known(service, opening, "", ({ lobby, waiting }) => lobby + waiting >= 5);
 
 /** Leaves one hall of 20 seats on sale, which the crowd fills in seconds.
  * @param {Service} service
@@ -77,8 +68,7 @@ async function sellOnlySmallHall(service, showings) {
 }
 
 test("after a restart the demo's crowd buys and leaves seats for a person, and after a close it starts over", { timeout: 5 * PATIENCE_MS }, async (t) => {
-  const cwd = mkdtempSync(join(tmpdir(), "usher's demo "));
-  t.after(() => rmSync(cwd, { recursive: true, maxRetries: 3 }));
+  const cwd = tempDir("usher's demo ");
   const first = start(t, cwd);
   const { title, showings } = await crowded((await first.instructions()).service, "demo");
   assert.match(title, /^Simulated/);
@@ -91,30 +81,27 @@ test("after a restart the demo's crowd buys and leaves seats for a person, and a
   // On a slow machine it has opened by itself.
   await service.openNow("demo").catch((error) => assert.match(error.message, /lobby-closed/));
 
-  const { bookings } = await read(service, "demo", "/bookings?showing=small&state=cancelled", ({ total }) => total > 0);
+  const { bookings } = await known(service, "demo", "/bookings?showing=small&state=cancelled", ({ total }) => total > 0);
   assert.match(bookings[0].payment_reference, /^simulated-\d+$/);
-  const { seats } = await read(service, "demo", "/showings/small/seats");
+  const { seats } = await known(service, "demo", "/showings/small/seats");
   assert.ok(seats.filter((/** @type {{state: string}} */ { state }) => state === "free").length >= 6, JSON.stringify(seats));
   // So that a slow machine cannot make the test miss its turn.
   await service.operate("PATCH", "demo/policy", { enter_within_s: 3_600 });
-  const { ticket, asks } = await joins(service, "demo");
-  const { position, number } = await read(service, "demo", `/tickets/${ticket}`);
+  const person = await joins(service, "demo");
+  const { ticket, asks } = person;
+  const { position, number } = await known(service, "demo", `/tickets/${ticket}`);
   assert.ok(number > 0 && position <= 61, `number ${number} at position ${position}`);
   const { stdout } = await promisify(execFile)("/bin/sh", ["-c", audit], { cwd: "/", env: {} });
   assert.match(stdout, /Every rule held/);
 
   await service.operate("PATCH", "demo/policy", { admissions_per_minute: null });
-  await read(service, "demo", `/tickets/${ticket}`, ({ state }) => state === "admitted");
-  await asks("PUT", `tickets/${ticket}/entry`);
-  const hold = randomUUID();
-  await asks("PUT", `holds/${hold}`, { showing: "small", best: { count: 1, relax: "single" } });
+  const hold = await enterAndHold(service, "demo", person, { showing: "small", best: { count: 1, relax: "single" } });
   assert.equal((await asks("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" })).state, "booked");
 
-  const inAnHour = new Date(Date.now() + 3_600_000).toISOString();
-  await service.operate("PUT", "demo-2", { title: "An operator's own", opens_at: inAnHour, closes_at: showings[0].starts_at });
+  await service.operate("PUT", "demo-2", { title: "An operator's own", opens_at: inHours(1), closes_at: showings[0].starts_at });
   await service.operate("POST", "demo/close");
   assert.equal((await second.instructions()).opening, "demo-3");
   await crowded(service, "demo-3");
-  assert.equal((await read(service, "demo-2")).lobby, 0);
+  assert.equal((await known(service, "demo-2")).lobby, 0);
   await second.interrupt();
 });

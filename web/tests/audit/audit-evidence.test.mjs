@@ -2,13 +2,10 @@
 // `usher audit` with what outsiders kept: receipts and checkpoints. No browser is involved.
 
 import assert from "node:assert/strict";
-import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { createHash, randomBytes } from "node:crypto";
-import { once } from "node:events";
 import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { BINARY, PATIENCE_MS, Service, freePort } from "../service.mjs";
+import { BINARY, Service, Subprocess, freePort, joins, runUsher } from "../support/index.mjs";
 
 /** @type {any} */
 let service;
@@ -16,41 +13,38 @@ before(async () => { service = await Service.start(); });
 after(() => service?.stop());
 
 /** @param {...string} words */
-function audit(...words) {
-  const { status, stdout, stderr } = spawnSync(BINARY, ["audit", ...words], { cwd: service.dir, env: {}, encoding: "utf8" });
-  return `${status}: ${stdout}${stderr}`;
+async function audit(...words) {
+  const { code, stdout, stderr } = await runUsher(["audit", ...words], { cwd: service.dir });
+  return `${code}: ${stdout}${stderr}`;
 }
 
 /** Joins with a new device. @param {string} opening @param {object} [body] */
 async function device(opening, body) {
-  const secret = randomBytes(32);
-  const place = `${opening}/tickets/${createHash("sha256").update(secret).digest("hex")}`;
-  const { as_of: joined } = await service.operate("PUT", place, body, secret.toString("base64url"));
-  return { joined, receipt: async () => (await service.operate("POST", `${place}/receipt`, {}, secret.toString("base64url"))).receipt };
+  const { ticket, asks, asOf } = await joins(service, opening, body);
+  return { joined: asOf, receipt: async () => (await asks("POST", `tickets/${ticket}/receipt`)).receipt };
 }
 
 /** Runs `audit watch` on a directory for as long as `during` does, and returns its exit code.
  * @param {string} log @param {string} folder @param {(until: (holds: (lines: string) => boolean) => Promise<void>) => Promise<void>} during */
 async function watch(log, folder, during) {
   const env = { USHER_HTTP__LISTEN: `127.0.0.1:${await freePort()}` };
-  const child = spawn(BINARY, ["audit", "watch", "--log", log, "--publish", folder], { cwd: service.dir, env });
-  const ended = once(child, "exit");
-  let lines = "";
-  child.stderr.on("data", (data) => { lines += data; });
-  await during(async (holds) => {
-    for (const end = Date.now() + PATIENCE_MS; !holds(lines);) {
-      assert.ok(Date.now() < end && child.exitCode === null, lines);
-      await new Promise((done) => setTimeout(done, 50));
-    }
-  }).finally(() => child.kill());
-  return (await ended)[0];
+  const args = ["audit", "watch", "--log", log, "--publish", folder];
+  const watcher = new Subprocess(BINARY, args, { cwd: service.dir, env });
+  let exitCode;
+  try {
+    await during(async (holds) => void await watcher.waitUntil("the condition holds", () => holds(watcher.stderr)));
+  } finally {
+    exitCode = await watcher.stop();
+  }
+  return exitCode;
 }
 
 /** A data directory with the log as it is now. @param {string} name */
-function copyOfLog(name) {
+async function copyOfLog(name) {
   mkdirSync(join(service.dir, name));
   // A plain copy of a file that is being written can be torn.
-  execFileSync(BINARY, ["log", "copy", "--from", ".", "--to", join(name, "log.usher")], { cwd: service.dir, env: {}, stdio: "pipe" });
+  const copy = await runUsher(["log", "copy", "--from", ".", "--to", join(name, "log.usher")], { cwd: service.dir });
+  assert.equal(copy.code, 0, copy.stderr);
   copyFileSync(join(service.dir, "receipt.key"), join(service.dir, name, "receipt.key"));
   return name;
 }
@@ -61,14 +55,14 @@ const raisesAlarm = (/** @type {string} */ lines) => lines.includes("A RULE WAS 
 test("receipts from before and after a change of device match an honest log, and reveal a truncated one", async () => {
   const opening = await service.schedule({ opensInS: 1_800, policy: { join: "claim" } });
   const laptop = await device(opening, { claim: service.frontend.claim("fan") });
-  const [early, older] = [await laptop.receipt(), copyOfLog("before-the-phone")];
+  const [early, older] = [await laptop.receipt(), await copyOfLog("before-the-phone")];
   const phone = await device(opening, { claim: service.frontend.claim("fan") });
   writeFileSync(join(service.dir, "receipts.txt"), [await laptop.receipt(), early, await phone.receipt()].join("\r\n"));
-  assert.match(audit("receipt", "receipts.txt", "--log", "."), /^0: .*matches 3 of 3 receipts/s);
-  assert.match(audit("receipt", "receipts.txt", "--log", ".", "--as-of", laptop.joined), /^0: .*2 receipts are after --as-of/s);
-  assert.match(audit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", opening), /^0: .*covers 3 of 3 events/s);
-  assert.match(audit("check", "--receipts", "receipts.txt", "--log", older), /^1: /);
-  assert.match(audit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", await service.schedule()), /^2: .*proves nothing/);
+  assert.match(await audit("receipt", "receipts.txt", "--log", "."), /^0: .*matches 3 of 3 receipts/s);
+  assert.match(await audit("receipt", "receipts.txt", "--log", ".", "--as-of", laptop.joined), /^0: .*2 receipts are after --as-of/s);
+  assert.match(await audit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", opening), /^0: .*covers 3 of 3 events/s);
+  assert.match(await audit("check", "--receipts", "receipts.txt", "--log", older), /^1: /);
+  assert.match(await audit("check", "--receipts", "receipts.txt", "--log", ".", "--opening", await service.schedule()), /^2: .*proves nothing/);
 });
 
 test("checkpoints that cover nothing are no evidence", async () => {
@@ -76,17 +70,17 @@ test("checkpoints that cover nothing are no evidence", async () => {
   assert.equal(await watch(".", "public", (until) => until(hasCheckpoint("public"))), 0);
   const check = (/** @type {string} */ id) => audit("check", "--log", ".", "--published", "public", "--opening", id);
   await device(opening);
-  assert.match(check(opening), /^0: .*no witness cosigned.*covers 1 of 2 events/s);
-  assert.match(check(await service.schedule()), /^2: .*proves nothing/);
+  assert.match(await check(opening), /^0: .*no witness cosigned.*covers 1 of 2 events/s);
+  assert.match(await check(await service.schedule()), /^2: .*proves nothing/);
   rmSync(join(service.dir, "public", "checkpoint"));
-  assert.match(check(opening), /^2: .*has no checkpoint/);
+  assert.match(await check(opening), /^2: .*has no checkpoint/);
 });
 
 test("`watch` raises its alarm when the log ends before its checkpoint, at startup or later", async () => {
   const opening = await service.schedule({ opensInS: 1_800 });
-  const older = copyOfLog("older");
+  const older = await copyOfLog("older");
   await device(opening);
-  const watched = copyOfLog("watched");
+  const watched = await copyOfLog("watched");
   const restoreOlder = () => {
     copyFileSync(join(service.dir, older, "log.usher"), join(service.dir, "restored"));
     renameSync(join(service.dir, "restored"), join(service.dir, watched, "log.usher"));

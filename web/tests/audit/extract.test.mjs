@@ -1,26 +1,23 @@
 // An extract is safe to hand over, and is audited like the log that it came from.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { createHash, randomBytes, randomUUID } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { createHash, randomUUID } from "node:crypto";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
-import { books, keyOf, known, says, signedIn } from "../console/console.mjs";
-import { toStep } from "../console/office.mjs";
-import { BINARY, DESKTOP, KEY, MERCHANT_KEY, Service, done, launch, looksWell, visitor } from "../service.mjs";
+import { before, test } from "node:test";
+import {
+  DESKTOP, KEY, MERCHANT_KEY, books, done, joins, keyOf, known, looksWell, runUsher, says, signedIn,
+  startBrowserAndService, tempDir, toStep, visitor,
+} from "../support/index.mjs";
 import { beaconAfter } from "../../console/rules/beacon.js";
 
-const dir = mkdtempSync(join(tmpdir(), "usher-extract-"));
+const dir = tempDir();
 const [BACKUP, EXTRACT] = ["backup.usher", "extract.usher"];
 const read = (file) => readFileSync(join(dir, file));
 const write = (file, content) => writeFileSync(join(dir, file), content);
 
 /** Runs a command as an outsider would: without settings, in a directory without keys. */
-const usher = (...args) => new Promise((ended) => {
-  execFile(BINARY, args, { cwd: dir, env: {} }, (error, stdout, stderr) => ended({ code: error?.code ?? error?.signal ?? 0, stdout, stderr }));
-});
+const usher = (...args) => runUsher(args, { cwd: dir });
 
 async function succeeds(...args) {
   const { code, stdout, stderr } = await usher(...args);
@@ -42,18 +39,16 @@ async function receiptOf(opening, { ticket, asks }) {
   return (await asks("POST", `tickets/${ticket}/receipt`)).receipt;
 }
 
-let [service, browser, ours, theirs, buyer, stranger, doorKey, middle] = [];
+// One partition, so that the two openings' records interleave. No relay is configured, so drand is never asked.
+const { service, browser } = await startBrowserAndService({ USHER_LOG__PARTITIONS: "1" });
+let [ours, theirs, buyer, stranger, doorKey, middle] = [];
 before(async () => {
-  // One partition, so that the two openings' records interleave. No relay is configured, so drand is never asked.
-  service = await Service.start({ USHER_LOG__PARTITIONS: "1" });
   const policy = { enter_within_s: 3_000, stay_for_s: 3_000, hold_for_s: 1_800, max_per_source: 10 };
   [ours, theirs] = [await service.schedule({ opensInS: 0, policy }), await service.schedule({ opensInS: 0, policy, title: "A private party" })];
   buyer = await books(service, ours, ["G6"]);
   middle = buyer.as_of;
   doorKey = await keyOf(service, "north-door", "door");
-  const secret = randomBytes(32);
-  const ticket = createHash("sha256").update(secret).digest("hex");
-  await service.operate("PUT", `${ours}/tickets/${ticket}`, { claim: service.frontend.claim("fan@example.com") }, secret.toString("base64url"));
+  await joins(service, ours, { claim: service.frontend.claim("fan@example.com") });
   await service.operate("PATCH", `${ours}/showings/evening/seats`, { block: ["G8"], reason: "a camera" });
   await service.operate("POST", `${ours}/close`);
   stranger = await books(service, theirs, ["G7"]);
@@ -61,11 +56,6 @@ before(async () => {
   // A backup stands still, unlike the live log.
   await succeeds("log", "copy", "--from", service.dir, "--to", BACKUP);
   await succeeds("audit", "extract", "--log", BACKUP, "--opening", ours, "--to", EXTRACT);
-  browser = await launch();
-});
-after(async () => {
-  await Promise.all([browser?.close(), service?.stop()]);
-  rmSync(dir, { recursive: true, force: true });
 });
 
 /** A secret as raw bytes, hex, decimal JSON, and both base64 alphabets at each alignment. */
@@ -163,9 +153,7 @@ test("an extract says which opening it has, is no backup, and overwrites no log"
 });
 
 test("only an operator of the opening downloads an extract", async () => {
-  const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };
-  const body = JSON.stringify({ name: "of-theirs", role: "operator", prefixes: [theirs] });
-  const { key: restricted } = await (await fetch(`${service.base}/v1/keys`, { method: "POST", headers, body })).json();
+  const restricted = await keyOf(service, "of-theirs", "operator", [theirs]);
   const reader = await keyOf(service, "reader", "reader");
   for (const [opening, key, status] of [
     [ours, "", 401], [ours, doorKey, 403], [ours, reader, 403], [ours, MERCHANT_KEY, 403], [ours, restricted, 403],

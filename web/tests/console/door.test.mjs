@@ -5,20 +5,18 @@ import { randomUUID } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { agree, books, hallsWithTypes, keyOf, known, says, signedIn } from "./console.mjs";
-import { atDoor, spreadsheet, toList } from "./office.mjs";
-import { DESKTOP, PHONE, Service, done, launch, looksWell, visitor } from "../service.mjs";
+import {
+  DESKTOP, PHONE, agree, atDoor, books, done, hallsWithTypes, keyOf, known, looksWell, says, signedIn, spreadsheet,
+  startBrowserAndService, tempDir, toList, visitor, waitForState,
+} from "../support/index.mjs";
 
-let [service, browser, doorKey, film] = [];
-before(async () => {
-  service = await Service.start({ USHER_PAGES__QR_READER: fileURLToPath(new URL("../node_modules/qr", import.meta.url)) });
-  film = join(service.dir, "camera.y4m");
-  browser = await launch(["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${film}`]);
-  doorKey = await keyOf(service, "north", "door");
-});
-after(() => Promise.all([browser?.close(), service?.stop()]));
+const film = join(tempDir(), "camera.y4m");
+const { service, browser } = await startBrowserAndService(
+  { USHER_PAGES__QR_READER: fileURLToPath(new URL("../node_modules/qr", import.meta.url)) },
+  ["--use-fake-device-for-media-stream", `--use-file-for-fake-video-capture=${film}`]);
+const doorKey = await keyOf(service, "north", "door");
 
 /** Holds a ticket before Chromium's camera: grey on grey, and not straight. */
 function hold({ qr, qr_size: size }) {
@@ -49,7 +47,7 @@ async function cable(t) {
 
 async function onSale() {
   const opening = await service.schedule({ opensInS: 0, halls: hallsWithTypes() });
-  await known(service, opening, "", ({ state }) => state === "open");
+  await waitForState(service, opening, "", "open");
   return opening;
 }
 

@@ -2,39 +2,27 @@
 // The console in a real browser: scripts, returned seats, phases, and a waiting room without seats.
 
 import assert from "node:assert/strict";
-import { createHash, randomBytes } from "node:crypto";
-import { after, before, test } from "node:test";
-import * as staff from "./console.mjs";
-import { toStep } from "./office.mjs";
-import { DESKTOP, PHONE, Service, done, launch, visitor } from "../service.mjs";
+import { test } from "node:test";
+import {
+  DESKTOP, PHONE, agree, books, done, goTo, holds, joinFrom, keyOf, known, looksWhole, says, signedIn,
+  startBrowserAndService, submitField, toStep, visitor,
+} from "../support/index.mjs";
 
-/** @type {Record<string, (...given: any[]) => Promise<any>>} */
-const { agree, books, goTo, keyOf, known, looksWhole, says, signedIn } = /** @type {any} */ (staff);
-/** @type {any} */
-let service;
-/** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { [service, browser] = await Promise.all([Service.start(), launch()]); });
-after(() => Promise.all([browser?.close(), service?.stop()]));
+const { service, browser } = await startBrowserAndService();
 
 const YEAR = new Date().getFullYear() + 1;
 
-/** usher believes a loopback peer that names its client. @param {string} opening @param {string} address @param {number} [count] */
-async function joinFrom(opening, address, count = 1) {
-  const joined = await Promise.all(Array.from({ length: count }, async () => {
-    const secret = randomBytes(32);
-    const ticket = createHash("sha256").update(secret).digest("hex");
-    const headers = { authorization: `Bearer ${secret.toString("base64url")}`, "content-type": "application/json", "x-forwarded-for": address };
-    const { status } = await fetch(`${service.base}/v1/openings/${opening}/tickets/${ticket}`, { method: "PUT", headers, body: "{}" });
-    return { ticket, isIn: status === 201 };
-  }));
-  return joined.filter(({ isIn }) => isIn).map(({ ticket }) => ticket);
+/** Sends `count` joins from one address, and returns the queue tickets of those that were accepted.
+ * @param {string} opening @param {string} address */
+async function joinManyFrom(opening, address, count = 1) {
+  const results = await Promise.all(Array.from({ length: count }, () => joinFrom(service, opening, address)));
+  return results.filter(({ outcome }) => outcome === "joined").map(({ ticket }) => ticket);
 }
 
 test("an operator sees a script among the sources, exempts it, takes that back, and removes it and one visitor", async () => {
   const opening = await service.schedule({ opensInS: 3_000, policy: { max_per_source: 10, away_after_s: 86_400 } });
-  const script = await joinFrom(opening, "203.0.113.9", 12);
-  const [fan] = await joinFrom(opening, "198.51.100.1", 3);
+  const script = await joinManyFrom(opening, "203.0.113.9", 12);
+  const [fan] = await joinManyFrom(opening, "198.51.100.1", 3);
   assert.equal(script.length, 10);
   await known(service, opening, "", (/** @type {any} */ { lobby }) => lobby === 13);
   const context = await visitor(browser, DESKTOP);
@@ -46,7 +34,7 @@ test("an operator sees a script among the sources, exempts it, takes that back, 
   await page.click("[name^=exempt-]");
   await agree(page);
   await page.waitForSelector("#call[data-call=calm]");
-  assert.equal((await joinFrom(opening, "203.0.113.9")).length, 1);
+  assert.equal((await joinManyFrom(opening, "203.0.113.9")).length, 1);
   await page.click("[name^=limited-]");
   await agree(page);
 
@@ -57,15 +45,14 @@ test("an operator sees a script among the sources, exempts it, takes that back, 
   await looksWhole(page, "console-removal-phone", PHONE.viewport);
   await agree(page);
   await says(page, "#sources tbody tr", /blocked000%011/);
-  assert.deepEqual(await joinFrom(opening, "203.0.113.9"), []);
+  assert.deepEqual(await joinManyFrom(opening, "203.0.113.9"), []);
   await page.click("[data-language=ko]");
   await says(page, "#sources tbody", "차단됨");
   await looksWhole(page, "console-sources-phone", PHONE.viewport);
   await page.click("[data-language=en]");
 
   await goTo(page, "find");
-  await page.fill("#wanted", fan);
-  await page.press("#wanted", "Enter");
+  await submitField(page, "#wanted", fan);
   await page.click("#find [name=remove]");
   await page.fill("dialog [name=reason]", "resale");
   await agree(page);
@@ -85,7 +72,7 @@ test("the box office cancels and blocks in one step, sees a withheld seat, and s
   const opening = await service.schedule({ opensInS: 1, policy });
   await books(service, opening, ["G6", "G7"]);
   // A visit under way keeps the seat withheld, whatever the random delay is.
-  await staff.holds(service, opening, ["G8"]);
+  await holds(service, opening, ["G8"]);
   const context = await visitor(browser, PHONE);
   const page = await signedIn(context, service, { screen: "hall", opening, seat: "G6" }, await keyOf(service, "desk", "box-office"));
   await page.click("#seat [name=cancel-seat]");
@@ -101,7 +88,7 @@ test("the box office cancels and blocks in one step, sees a withheld seat, and s
   await says(page, "dialog", "무작위 시간이 지난 뒤");
   await agree(page);
   await says(page, "#seat header", "취소표, 판매 대기");
-  assert.doesNotMatch(await page.textContent("#seat"), /returned/);
+  assert.doesNotMatch(await page.textContent("#seat") ?? "", /returned/);
   await looksWhole(page, "console-withheld");
 
   await service.operate("POST", `${opening}/close`);

@@ -10,8 +10,7 @@ import { inKorean } from "../../console/localization/problems.js";
 import { byPosition } from "../../console/door/seat-order.js";
 import { typeFault, typedTypes } from "../../console/prices/ticket-types.js";
 import { byVenue } from "../../console/report/venue-groups.js";
-
-const won = (amount) => ({ amount, currency: "KRW" });
+import { won } from "../support/fixtures.mjs";
 
 test("a typed price is in whole euros or won, and none where it could be misread", () => {
   const amounts = (currency, ...texts) => texts.map((text) => priceOf(text, currency)?.amount ?? null);

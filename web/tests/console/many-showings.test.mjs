@@ -2,20 +2,16 @@
 // An opening with more showings than a request can carry, a status can list or a screen can show.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { goTo, known, looksWhole, says, signedIn } from "./console.mjs";
-import { oneSmallHall } from "../halls.mjs";
-import { DESKTOP, PHONE, Service, done, launch, looksWell, open, visitor } from "../service.mjs";
+import { test } from "node:test";
+import {
+  DESKTOP, PHONE, done, goTo, inHours, known, looksWell, looksWhole, oneSmallHall, open, says, signedIn,
+  startBrowserAndService, visitor,
+} from "../support/index.mjs";
 
 const [CINEMAS, HALLS, DAYS] = [24, 3, 7];
-/** @type {Service} */
-let service;
-/** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => { [service, browser] = await Promise.all([Service.start(), launch()]); });
-after(() => Promise.all([browser.close(), service.stop()]));
+const { service, browser } = await startBrowserAndService();
 
-const inDays = (/** @type {number} */ days) => new Date(Date.now() + days * 86_400_000).toISOString();
+const inDays = (/** @type {number} */ days) => inHours(24 * days);
 const upTo = (/** @type {number} */ count) => Array.from({ length: count }, (_, nth) => nth + 1);
 
 /** 504 showings of 24 seats. */
@@ -47,7 +43,7 @@ test("an opening that is too large for one request is published in parts, and go
   await publish(body);
   await says(page, "h1", "In parts");
   const hasAll = (/** @type {{showings: unknown[]}} */ { showings }) => showings.length === 30;
-  await known(service, "in-parts", "", /** @type {any} */ (hasAll));
+  await known(service, "in-parts", "", hasAll);
   await done(context);
 });
 

@@ -1,19 +1,14 @@
 // An opening is made in the console, step by step.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { agree, goTo, hallsWithTypes, known, says, signIn, signedIn } from "./console.mjs";
-import { twoHalls } from "../halls.mjs";
-import { drop, toStep, utf16 } from "./office.mjs";
-import { DESKTOP, KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "../service.mjs";
+import { test } from "node:test";
+import {
+  DESKTOP, KEY, PHONE, agree, done, drop, goTo, hallsWithTypes, joinAndEnter, known, looksWell, open, says, signIn,
+  signedIn, startBrowserAndService, toStep, twoHalls, utf16, visitor, waitForState,
+} from "../support/index.mjs";
 import { instants } from "../../console/localization/venue-time.js";
 
-let [service, browser] = [];
-before(async () => {
-  service = await Service.start();
-  browser = await launch();
-});
-after(() => Promise.all([browser?.close(), service?.stop()]));
+const { service, browser } = await startBrowserAndService();
 
 const YEAR = new Date().getFullYear() + 1;
 /** When Berlin's clocks change next year: the last Sunday of March or of October. */
@@ -165,12 +160,10 @@ test("an operator with no files and default settings publishes a sale, and a fan
   await toStep(page, "publish");
   await page.click("[name=publish]");
   const link = await page.inputValue("dialog [name=link]");
-  await known(service, "first-night", "", ({ state }) => state === "open");
+  await waitForState(service, "first-night", "", "open");
 
   const fan = await open(phone, link);
-  await fan.click("#main-action");
-  await scene(fan, "turn");
-  await fan.click("#main-action");
+  await joinAndEnter(fan);
   await fan.click("[data-seat=D5][data-state=free]");
   await fan.click("#hold");
   await fan.click("#held [name^=confirm]");

@@ -2,30 +2,17 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { after, before, test } from "node:test";
-import { agree, books, goTo, hallsWithTypes, holds, keyOf, known, looksWhole, says, signedIn } from "./console.mjs";
-import { largeHall, twoHalls } from "../halls.mjs";
-import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, visitor } from "../service.mjs";
+import { test } from "node:test";
+import {
+  DESKTOP, MERCHANT_KEY, PHONE, agree, books, done, goTo, hallsWithTypes, holds, inHours, keyOf, known, largeHall,
+  looksWhole, says, signedIn, startBrowserAndService, submitField, twoHalls, visitor,
+} from "../support/index.mjs";
 
-let service;
-let browser;
-before(async () => {
-  browser = await launch();
-  service = await Service.start();
-});
-after(async () => {
-  await browser.close();
-  await service.stop();
-});
+const { service, browser } = await startBrowserAndService();
 
 const seat = (id) => `[data-seat="${id}"]`;
 const is = (page, id, state) => page.waitForSelector(`${seat(id)}[data-state=${state}]`);
 const deed = (page, name) => page.click(`#seat [name=${name}]`);
-
-async function enter(page, field, text) {
-  await page.fill(field, text);
-  await page.press(field, "Enter");
-}
 
 async function looksWellEverywhere(page, name) {
   await looksWhole(page, `${name}-phone`, PHONE.viewport);
@@ -68,11 +55,11 @@ test("staff see a sale as it happens, and hold, book, block, release and move se
   await page.click(seat("A3"), { modifiers: ["Shift"] });
   await deed(page, "free");
   await Promise.all([is(page, "G7", "free"), is(page, "A3", "free")]);
-  await enter(page, "#named [name=seats]", "c1 Z9");
+  await submitField(page, "#named [name=seats]", "c1 Z9");
   await says(page, "#answer.refused", /: Z9$/);
-  await enter(page, "#named [name=seats]", "c1 C2");
+  await submitField(page, "#named [name=seats]", "c1 C2");
   await deed(page, "block");
-  await enter(page, "dialog input", "a camera");
+  await submitField(page, "dialog input", "a camera");
   await is(page, "C2", "blocked");
 
   await page.click(seat("D1"));
@@ -81,7 +68,7 @@ test("staff see a sale as it happens, and hold, book, block, release and move se
   await deed(page, "release");
   await says(page, "#seat", "Released");
   await deed(page, "book");
-  await enter(page, "dialog [name=payment]", "till 17");
+  await submitField(page, "dialog [name=payment]", "till 17");
   await page.click("#seat .facts a");
   await says(page, "#find", /is booked: Floor D1.*Staff booked this.*till 17/);
   await goTo(page, "keys");
@@ -92,8 +79,7 @@ test("staff see a sale as it happens, and hold, book, block, release and move se
 test("the box office sells by ticket type at what was paid, cancels one seat, replaces a code and releases an unpaid hold", async () => {
   const opening = await service.schedule({ opensInS: 0, halls: hallsWithTypes(), policy: { max_payment_s: 86_400 } });
   const slow = await holds(service, opening, ["H1"]);
-  const payBy = new Date(Date.now() + 3_600_000).toISOString();
-  await service.operate("PUT", `${opening}/holds/${slow.hold}/payments/${randomUUID()}`, { pay_by: payBy }, MERCHANT_KEY);
+  await service.operate("PUT", `${opening}/holds/${slow.hold}/payments/${randomUUID()}`, { pay_by: inHours(1) }, MERCHANT_KEY);
   await known(service, opening, "/holds", ({ holds: [held] }) => held?.pay_by);
   const context = await visitor(browser, DESKTOP);
   const page = await signedIn(context, service, { screen: "hall", opening, seat: "H1" }, await keyOf(service, "till", "box-office"));
@@ -102,7 +88,7 @@ test("the box office sells by ticket type at what was paid, cancels one seat, re
   await agree(page);
   await is(page, "H1", "free");
 
-  await enter(page, "#named [name=seats]", "G1 G2 G3");
+  await submitField(page, "#named [name=seats]", "G1 G2 G3");
   await deed(page, "hold");
   await says(page, "#seat .facts", "Adult × 3");
   await deed(page, "book");
@@ -127,7 +113,7 @@ test("the box office sells by ticket type at what was paid, cancels one seat, re
 
   await service.operate("PUT", `${opening}/check-ins/${randomUUID()}`, { code: link.split("#ticket=")[1], seats: ["G2"] });
   await goTo(page, "find");
-  await enter(page, "#wanted", link);
+  await submitField(page, "#wanted", link);
   await says(page, ".say .facts", "1 of 3");
   for (const [id, warning, left] of [["G3", /^Floor G3 will be free.*no refund is due/, "G1, G2"], ["G2", /^Already checked in: Floor G2.*refund of ₩20,000/, "G1"]]) {
     await page.click("[name=cancel-seat]");
@@ -143,7 +129,7 @@ test("the box office sells by ticket type at what was paid, cancels one seat, re
   await agree(page);
   const { bookings: [{ reference }] } = await known(service, opening, "/bookings", ({ bookings }) => bookings[0].former_references?.length);
   await says(page, ".answer h2", `${reference} is booked`);
-  await enter(page, "#wanted", link);
+  await submitField(page, "#wanted", link);
   await says(page, "#answer.refused", "The code was replaced");
   await goTo(page, "lists");
   await says(page, "#lists tbody", "G1 (Adult)₩25,000");
@@ -195,11 +181,11 @@ test("a caller is found by reference, payment, ticket and seat; their booking is
   const context = await visitor(browser, DESKTOP);
   const page = await signedIn(context, service, { screen: "find", opening });
   for (const [typed, found] of [["b2", "2 found"], ["../%?", "Nobody was found"]]) {
-    await enter(page, "#wanted", typed);
+    await submitField(page, "#wanted", typed);
     await says(page, ".search", found);
   }
   for (const typed of ["gangnam B2", ticket, "<i>pay 7</i>", reference.toLowerCase().replace("-", "")]) {
-    await enter(page, "#wanted", typed);
+    await submitField(page, "#wanted", typed);
     await says(page, ".answer", new RegExp(`^${reference} is booked: Floor B2.*It was your turn.*Seats B2 are booked`));
     assert.equal(await page.locator(".matches li").count(), 1, typed);
   }
@@ -234,7 +220,7 @@ test("a showing is corrected, given more seats, postponed by the venue's clock, 
   };
   await page.fill('[name="titles.ko"]', "홍대 2관");
   await page.fill("[name=region]", "Seoul");
-  await replans(() => enter(page, "[name=hall]", "The studio"));
+  await replans(() => submitField(page, "[name=hall]", "The studio"));
   const corrected = await becomes(({ plan }) => plan !== "small");
   assert.deepEqual([corrected.titles, corrected.region], [{ de: "Saal 2", ko: "홍대 2관" }, "Seoul"]);
   assert.equal((await known(service, opening, `/plans/${corrected.plan}`)).seating.name, "The studio");
@@ -283,7 +269,7 @@ test("an arena has fewer elements than seats, and each of its seats can be reach
   await says(page, "[data-count=free]", "9,000");
   await page.click(".plan > svg");
   await page.waitForSelector(seat("1-1-1"), { state: "detached" });
-  await enter(page, "#named [name=seats]", "Block 9 25-40");
+  await submitField(page, "#named [name=seats]", "Block 9 25-40");
   await deed(page, "hold");
   await is(page, "9-25-40", "held");
   assert.equal(await page.locator(".plan > svg .held").count(), 1);

@@ -3,14 +3,12 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
-import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 import { after, before, test } from "node:test";
-import { agree, goTo, joins, known, says, signedIn } from "./console.mjs";
-import { oneSmallHall } from "../halls.mjs";
-import { atDoor, drop, spreadsheet, toList, toStep, utf16 } from "./office.mjs";
-import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, looksWell, visitor } from "../service.mjs";
+import {
+  DESKTOP, MERCHANT_KEY, PHONE, Service, agree, atDoor, done, drop, enterAndHold, goTo, joins, known, launch, listen,
+  looksWell, oneSmallHall, says, signedIn, spreadsheet, submitField, toList, toStep, utf16, visitor, waitUntil,
+} from "../support/index.mjs";
 
 const OPENING = "northern-lights";
 const YEAR = new Date().getFullYear() + 1;
@@ -40,31 +38,24 @@ after(() => browser.close());
 /** A shop that knows no moved bookings until it is mended, and an usher that tells it. */
 async function venueWithShop(t) {
   const shop = { isMended: false, heard: [] };
-  const server = createServer(async (asked, answer) => {
+  const webhooks = await listen(async (asked, answer) => {
     const { type } = await json(asked);
     const takes = shop.isMended || type !== "booking.moved";
     if (takes) shop.heard.push(type);
     answer.writeHead(takes ? 204 : 422).end();
-    server.emit("told");
   });
-  shop.hears = async (type) => {
-    while (!shop.heard.includes(type)) await once(server, "told", { signal: AbortSignal.timeout(60_000) });
-  };
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => void server.close());
-  const receiver = `name = "shop", url = "http://127.0.0.1:${server.address().port}/", secrets = ["whsec_${btoa("a secret of 24 letters..")}"]`;
+  t.after(webhooks.close);
+  shop.hears = (type) => waitUntil(`the shop receives ${type}`, () => shop.heard.includes(type));
+  const receiver = `name = "shop", url = "${webhooks.base}/", secrets = ["whsec_${btoa("a secret of 24 letters..")}"]`;
   const service = await Service.start({ USHER_WEBHOOKS__RECEIVERS: `[{${receiver}}]`, USHER_WEBHOOKS__REFUSALS: "1" });
   t.after(() => service.stop());
   return { service, shop };
 }
 
-async function buys(service, { ticket, asks }, showing, seats, payment) {
-  await known(service, OPENING, `/tickets/${ticket}`, ({ state }) => state === "admitted");
-  const hold = randomUUID();
-  await asks("PUT", `tickets/${ticket}/entry`);
-  await asks("PUT", `holds/${hold}`, { showing, seats });
+async function buys(service, fan, showing, seats, payment) {
+  const hold = await enterAndHold(service, OPENING, fan, { showing, seats });
   const booked = await service.operate("PUT", `${OPENING}/bookings/${randomUUID()}`, { hold, payment_reference: payment }, MERCHANT_KEY);
-  return { ...booked, ...await asks("POST", `bookings/${booked.booking}/code`) };
+  return { ...booked, ...await fan.asks("POST", `bookings/${booked.booking}/code`) };
 }
 
 async function make({ page, language, venue, look }) {
@@ -138,8 +129,7 @@ async function postpone({ page, service, shop, venue }) {
 
 async function find(page, heard, { reference }) {
   await goTo(page, "find");
-  await page.fill("#wanted", heard);
-  await page.press("#wanted", "Enter");
+  await submitField(page, "#wanted", heard);
   await says(page, ".answer h2", reference);
 }
 

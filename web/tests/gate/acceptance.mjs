@@ -3,17 +3,19 @@
 // concurrently, because two of them wait a minute for a pass to expire.
 
 import assert from "node:assert/strict";
-import { createHash, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import { ask, listen, startBalancer, startProxy, startSite, until } from "./gate-fixtures.mjs";
-import { DESKTOP, MERCHANT_KEY, PHONE, done, launch, looksWell, open, scene, visitor } from "../service.mjs";
+import { ask, startBalancer, startProxy, startSite } from "./gate-fixtures.mjs";
+import {
+  DESKTOP, HOUR_S, MERCHANT_KEY, PHONE, done, getJson, launch, listen, looksWell, open, scene, visitor, visitorClient,
+  waitUntil,
+} from "../support/index.mjs";
 
-/** @typedef {import("../service.mjs").Service} Service */
+/** @typedef {import("../support/index.mjs").Service} Service */
 /** @typedef {import("playwright-core").Browser} Browser */
 /** @typedef {{proxy: string, name: string, port: number, on_failure: string, url: string, opening: string}} Site */
 
 const DEEP_LINK = "/films/7?seat=G%207&next=/a+b";
-const HOUR_S = 3_600;
 
 /**
  * Follows the gate's redirects as a client that keeps cookies, and returns the last one.
@@ -29,9 +31,6 @@ const isRefused = async ({ url }, cookie) => (await ask(url, { cookie })).status
 
 /** The API path of a session cookie's ticket. @param {string} cookie */
 const ticketPath = (cookie) => cookie.replace(/^.*?=(.*?)\.(.*?)\..*/, "$1/tickets/$2");
-
-/** @param {Service} service @param {string} path */
-const read = async (service, path) => (await fetch(`${service.base}/v1/openings/${path}`)).json();
 
 /** @param {Site} site */
 async function onlyBrowsersTakeSlots(site) {
@@ -68,7 +67,7 @@ async function queueAndReturn(service, browser, site) {
   await first.goto(`${site.url}/thanks?order=1`);
   assert.equal(await first.innerText("body"), "GET /thanks?order=1");
   await second.waitForURL(link);
-  await until("the ended visit's cookie is refused", () => isRefused(site, annsCookie));
+  await waitUntil("the ended visit's cookie is refused", () => isRefused(site, annsCookie));
 
   const bensCookie = await sessionOf(ben);
   const later = bensCookie.replace(/\.\d(\d+\.\w+)$/, ".9$1");
@@ -89,7 +88,7 @@ async function queueAndReturn(service, browser, site) {
   await service.operate("DELETE", `${ticketPath(bensCookie)}/entry`, {}, MERCHANT_KEY);
   assert.equal((await arrive(site)).location, site.url + DEEP_LINK, "the merchant freed the slot");
   // An instance that does not own the opening accepts the cookie until its next report.
-  await until("Ben is back in the waiting room", async () => (await second.reload())?.url().includes("/openings/"));
+  await waitUntil("Ben is back in the waiting room", async () => (await second.reload())?.url().includes("/openings/"));
   await scene(second, "waiting");
   await done(ann, ben);
 }
@@ -101,7 +100,7 @@ async function queueAndReturn(service, browser, site) {
 async function visitEndsByItself(service, site, ending) {
   const { cookie, location } = await arrive(site);
   assert.equal(location, site.url + DEEP_LINK);
-  await until(`the visit is ${ending}`, async () => (await read(service, ticketPath(cookie))).state === ending);
+  await waitUntil(`the visit is ${ending}`, async () => (await getJson(service, ticketPath(cookie))).state === ending);
   if (ending === "spent") for (const _ of ["owner", "other instance"]) assert.ok(await isRefused(site, cookie));
   assert.equal((await arrive(site)).location, site.url + DEEP_LINK);
 }
@@ -118,16 +117,15 @@ async function sourcesAreLimited(site) {
  */
 async function rollOver(service, browser, site) {
   const join = async (/** @type {string} */ opening) => {
-    const secret = randomBytes(32);
-    const path = `${opening}/tickets/${createHash("sha256").update(secret).digest("hex")}`;
-    await service.operate("PUT", path);
-    return (/** @type {string} */ method, suffix = "") => service.operate(method, path + suffix, {}, secret.toString("base64url"));
+    const { ticket, asks } = visitorClient(service, opening);
+    await service.operate("PUT", `${opening}/tickets/${ticket}`);
+    return (/** @type {string} */ method) => asks(method, `tickets/${ticket}`);
   };
   const { cookie } = await arrive(site);
   /** @type {Awaited<ReturnType<typeof join>>[]} */
   const line = [];
   for (let count = 0; count < 5; count++) line.push(await join(site.opening));
-  const successor = await until("the gate names a successor", async () => {
+  const successor = await waitUntil("the gate names a successor", async () => {
     const { waiting_room: room } = JSON.parse((await ask(site.url, { accept: "*/*" })).body);
     return room.match(/[\w-]+--\d+/)?.[0];
   });
@@ -136,12 +134,12 @@ async function rollOver(service, browser, site) {
 
   // The session keeps one slot, and the other passes down the line.
   for (; line.length > 0; await line.shift()?.("DELETE")) {
-    await until("the next in line is admitted", async () => (await line[0]("PUT")).state === "admitted");
+    await waitUntil("the next in line is admitted", async () => (await line[0]("PUT")).state === "admitted");
     for (const behind of line.slice(1)) assert.equal((await behind("PUT")).state, "waiting");
   }
   await ask(`${site.url}/thanks`, { cookie });
-  await until("the old opening closes", async () => (await read(service, site.opening)).state === "closed");
-  await until("the successor resumes", async () => (await read(service, successor)).state === "open");
+  await waitUntil("the old opening closes", async () => (await getJson(service, site.opening)).state === "closed");
+  await waitUntil("the successor resumes", async () => (await getJson(service, successor)).state === "open");
   assert.equal((await service.operate("PATCH", `${successor}/policy`)).policy.capacity, 2);
   const context = await visitor(browser, DESKTOP);
   const page = await context.newPage();
@@ -201,8 +199,8 @@ export async function protectSites(t, startService) {
     const policy = { capacity: 1, stay_for_s: HOUR_S, enter_within_s: HOUR_S, ...one.policy };
     const times = { opens_at: new Date().toISOString(), closes_at: "2099-01-01T00:00:00Z" };
     await service.operate("PUT", one.opening, { title: "Lumen Cinemas", ...times, policy });
-    await until("it opens", async () => (await read(service, one.opening)).state === "open");
-    for (const base of service.commands) await until("the gate knows", async () => (await ask(`${base}/gate/${one.name}/denied`)).status === 302);
+    await waitUntil("it opens", async () => (await getJson(service, one.opening)).state === "open");
+    for (const base of service.commands) await waitUntil("the gate knows", async () => (await ask(`${base}/gate/${one.name}/denied`)).status === 302);
   }
   await Promise.all([
     queueAndReturn(service, browser, nginx),

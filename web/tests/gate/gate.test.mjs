@@ -4,7 +4,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { protectSites } from "./acceptance.mjs";
-import { PHONE, Service, done, launch, looksWell, open, scene, speak, visitor } from "../service.mjs";
+import {
+  PHONE, Service, done, joinAndEnter, launch, looksWell, open, scene, speak, visitor,
+} from "../support/index.mjs";
 
 test("the gate protects an unmodified site behind nginx and Caddy", (t) => protectSites(t, Service.start));
 
@@ -17,11 +19,8 @@ test("an opening without showings offers no seats", async (t) => {
   const opening = await service.schedule({ opensInS: 0, policy: { enter_within_s: 3_600 }, halls: { plans: {}, showings: [] } });
   const context = await visitor(browser, PHONE);
   const page = await open(context, `${service.base}/openings/${opening}`);
-  for (const name of ["open", "turn"]) {
-    await scene(page, name);
-    await page.click("#main-action");
-  }
-  await scene(page, "inside");
+  await scene(page, "open");
+  await joinAndEnter(page);
   await speak(page, "en");
   assert.equal(await page.innerText("#headline"), "You are in");
   assert.doesNotMatch(await page.innerText("main"), /seat|sold out/i);

@@ -5,7 +5,7 @@
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
-import { Service } from "../service.mjs";
+import { Service } from "../support/index.mjs";
 
 const PAGES = ["/", "/console", "/openings/concert"];
 /** Static and dynamic imports, and absolute paths: links in HTML, and service workers. */

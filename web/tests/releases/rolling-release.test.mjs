@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { basename } from "node:path";
 import { after, before, test } from "node:test";
-import { Service } from "../service.mjs";
+import { Service } from "../support/index.mjs";
 import { pageUrls } from "./page-urls.mjs";
 
 const FOLDER = new URL(".", import.meta.url);

@@ -2,34 +2,22 @@
 // rows, tables, a stage at the bottom, blocks on top of one another.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { DESKTOP, Service, launch, open, scene, visitor } from "../service.mjs";
+import { test } from "node:test";
+import { DESKTOP, inHours, joinAndEnter, open, startBrowserAndService, visitor } from "../support/index.mjs";
 
-let service;
-let browser;
-before(async () => {
-  [service, browser] = [await Service.start(), await launch()];
-});
-after(async () => {
-  await browser.close();
-  await service.stop();
-});
+const { service, browser } = await startBrowserAndService();
 
 const row = (zone, name, y, { count = 4, ...more } = {}) => ({
   row_number: name, position: { x: 0, y }, ...more,
   seats: Array.from({ length: count }, (_, i) => ({ seat_guid: `${zone}-${name}-${i + 1}`, seat_number: `${i + 1}`, position: { x: 25 * i, y: 0 } })),
 });
 const plan = (zones) => ({ name: "Theatre", categories: [], zones, size: { width: 400, height: 400 } });
-const hoursAway = (hours) => new Date(Date.now() + hours * 3_600_000).toISOString();
 
 /** A page in the seat window of an opening with one showing, or with these. */
-async function inside(zones, showings = [{ showing: "evening", title: "Evening", starts_at: hoursAway(24), plan: "theatre" }]) {
+async function inside(zones, showings = [{ showing: "evening", title: "Evening", starts_at: inHours(24), plan: "theatre" }]) {
   const opening = await service.schedule({ opensInS: 1, policy: { sold_until_s: 0 }, halls: { plans: { theatre: plan(zones) }, details: {}, showings } });
   const page = await open(await visitor(browser, DESKTOP), `${service.base}/openings/${opening}`);
-  for (const next of ["turn", "inside"]) {
-    await page.click("#main-action");
-    await scene(page, next);
-  }
+  await joinAndEnter(page);
   await page.waitForSelector("[data-seat][data-state=free]");
   return page;
 }
@@ -86,7 +74,7 @@ test("blocks that the plan puts on top of one another are drawn beside each othe
 test("a showing begins by its venue's clocks, and one that has begun is not sold", async () => {
   const zone = [{ name: "", position: { x: 0, y: 0 }, rows: [row("m", "A", 0)] }];
   const page = await inside(zone, [
-    { showing: "begun", title: "Afternoon", starts_at: hoursAway(-1), plan: "theatre" },
+    { showing: "begun", title: "Afternoon", starts_at: inHours(-1), plan: "theatre" },
     { showing: "late", title: "Late", starts_at: "2035-12-24T10:00:00Z", time_zone: "Asia/Seoul", plan: "theatre" },
   ]);
   await page.click("#showing");

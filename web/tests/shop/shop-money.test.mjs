@@ -3,14 +3,12 @@
 // not its timing.
 
 import assert from "node:assert/strict";
-import { createHash, createHmac, randomBytes, randomInt, randomUUID } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { createHash, createHmac, randomInt, randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Database } from "../../../examples/shop/database.mjs";
-import { KEY, MERCHANT_KEY } from "../service.mjs";
-import { Relay, WEBHOOK_SECRET, kill, startShop, startUsher, until } from "./shop-fixtures.mjs";
+import { KEY, MERCHANT_KEY, eventually, inHours, newCredentials, startUsher, tempDir } from "../support/index.mjs";
+import { Relay, WEBHOOK_SECRET, receiverAt, startShop } from "./shop-fixtures.mjs";
 
 /** @typedef {import("./shop-fixtures.mjs").Call} Call */
 /** @typedef {(bound: number) => number} Random */
@@ -20,10 +18,13 @@ const SEED = process.env.SEED ?? String(randomInt(2 ** 32));
 /** Amounts whose discounts need rounding, and a free ticket type. @type {Record<string, number>} */
 const PRICES = { adult: 1_995, youth: 1_247, infant: 0 };
 
-const directory = mkdtempSync(join(tmpdir(), "usher-shop-"));
+const directory = tempDir();
 const relays = { usher: new Relay(), shop: new Relay() };
 const starts = {
-  usher: () => startUsher(join(directory, "usher"), relays.shop.base),
+  usher: () => startUsher({
+    USHER_DATA__DIR: join(directory, "usher"), USHER_AUTH__MERCHANT_KEY: MERCHANT_KEY,
+    USHER_WEBHOOKS__RECEIVERS: receiverAt(relays.shop.base),
+  }),
   shop: () => startShop(directory, relays.usher.base),
 };
 /** @type {{usher?: import("./shop-fixtures.mjs").Running, shop?: import("./shop-fixtures.mjs").Running}} */
@@ -33,7 +34,7 @@ let restarts = Promise.resolve();
 /** @param {"shop" | "usher"} name */
 const restart = (name) => (restarts = restarts.then(async () => {
   relays[name].target = null;
-  await kill(running[name]);
+  await running[name]?.stop("SIGKILL");
   relays[name].target = (running[name] = await starts[name]()).base;
 }));
 
@@ -45,8 +46,7 @@ before(async () => {
 after(async () => {
   Object.values(relays).forEach((relay) => relay.close());
   await restarts.catch(() => {});
-  await Promise.all(Object.values(running).map(kill));
-  rmSync(directory, { recursive: true });
+  await Promise.all(Object.values(running).map((server) => server.stop("SIGKILL")));
 });
 
 /** A stream of its own for each name, so that concurrent customers do not disturb each other's choices.
@@ -67,7 +67,7 @@ function randomFor(name) {
  */
 function send(method, url, body, more = {}) {
   const headers = { "content-type": "application/json", "idempotency-key": randomUUID(), ...more };
-  return until(async () => {
+  return eventually(async () => {
     const response = await fetch(url, { method, headers, body: typeof body === "string" ? body : JSON.stringify(body) });
     const json = await response.json();
     assert.notEqual(response.status, 503, url);
@@ -94,22 +94,19 @@ const sum = (/** @type {number[]} */ amounts) => amounts.reduce((total, amount) 
  * @param {string} opening
  * @param {string[]} showings */
 function schedule(opening, showings) {
-  const at = (/** @type {number} */ hours) => new Date(Date.now() + hours * 3_600_000).toISOString();
   const priced = (/** @type {string} */ type) => ({ All: { amount: PRICES[type], currency: "EUR" } });
   const seats = ["A1", "A2", "A3", "A4"].map((seat) => ({ seat_guid: seat, category: "All" }));
   const types = [{ name: "adult" }, ...["youth", "infant"].map((name) => ({ name, category_prices: priced(name) }))];
   return usher("PUT", opening, {
-    title: opening, opens_at: at(0), closes_at: at(9),
+    title: opening, opens_at: inHours(0), closes_at: inHours(9),
     policy: { payment: "merchant", enter_within_s: 3_600, stay_for_s: 3_600, hold_for_s: 3_600, cancel_until_s: 0, max_payment_s: 86_400 },
     plans: { hall: { name: "Hall", categories: [{ name: "All" }], zones: [{ rows: [{ row_number: "A", seats }] }] } },
     details: { hall: { category_prices: priced("adult"), ticket_types: types } },
-    showings: showings.map((showing) => ({ showing, title: showing, starts_at: at(24), plan: "hall" })),
+    showings: showings.map((showing) => ({ showing, title: showing, starts_at: inHours(24), plan: "hall" })),
   });
 }
 
 class Customer {
-  secret = randomBytes(32).toString("base64url");
-  ticket = createHash("sha256").update(Buffer.from(this.secret, "base64url")).digest("hex");
   hold = randomUUID();
   pass = "";
 
@@ -120,6 +117,9 @@ class Customer {
    */
   constructor(opening, showing, types) {
     const random = this.random = randomFor(`${opening}/${showing}`);
+    const { secret, ticket } = newCredentials();
+    this.secret = secret;
+    this.ticket = ticket;
     this.opening = opening;
     this.showing = showing;
     this.types = types ?? ["adult", ...Array.from({ length: 1 + random(3) }, () => Object.keys(PRICES)[random(3)])];
@@ -132,7 +132,7 @@ class Customer {
   async holdSeats() {
     const { opening, showing, seats, secret } = this;
     await usher("PUT", `${opening}/tickets/${this.ticket}`, {}, secret);
-    this.pass = (await until(() => usher("PUT", `${opening}/tickets/${this.ticket}/entry`, {}, secret))).pass;
+    this.pass = (await eventually(() => usher("PUT", `${opening}/tickets/${this.ticket}/entry`, {}, secret))).pass;
     const types = Object.fromEntries(seats.map((seat, at) => [seat, this.types[at]]));
     await usher("PUT", `${opening}/holds/${this.hold}`, { showing, seats, ticket_types: types }, secret);
     return this;
@@ -155,7 +155,7 @@ class Customer {
   /** @param {string} reference
    * @param {string} state */
   reaches(reference, state) {
-    return until(async () => {
+    return eventually(async () => {
       const order = (await ordersOf(this.opening)).find((each) => each.reference === reference);
       assert.equal(order.state, state, JSON.stringify(order));
       return order;
@@ -216,7 +216,7 @@ const STORIES = {
     const reference = await customer.pay("transfer");
     await customer.leave();
     await shop("/bank", { reference, transfer: "fails" });
-    await until(async () => assert.equal((await usher("GET", `${customer.opening}/holds/${customer.hold}`)).state, "expired"));
+    await eventually(async () => assert.equal((await usher("GET", `${customer.opening}/holds/${customer.hold}`)).state, "expired"));
     return [0, 0];
   },
 };
@@ -289,7 +289,7 @@ function providerTotals() {
  * @param {number} booked
  * @returns {Promise<Set<string>>} the ids of the refunds
  */
-const settled = (opening, charged, booked) => until(async () => {
+const settled = (opening, charged, booked) => eventually(async () => {
   const totalOf = (/** @type {any[]} */ rows) => sum(rows.map((row) => row.amount.amount));
   assert.equal(totalOf((await usher("GET", `${opening}/bookings?state=booked`)).bookings), booked, "booked in usher");
   const orders = await ordersOf(opening);
@@ -320,7 +320,7 @@ test(`money taken equals money booked plus money refunded, despite kills and rep
     const dataOf = (/** @type {Call} */ { body }) => JSON.parse(String(body)).data;
     // After a kill, retries of an earlier round's webhooks can still arrive.
     const announced = () => webhooks.map(dataOf).filter((data) => data.opening === opening && data.refund).map((data) => data.refund);
-    await until(async () => assert.deepEqual(new Set(announced()), refunds));
+    await eventually(async () => assert.deepEqual(new Set(announced()), refunds));
     await Promise.all(webhooks.filter((webhook) => dataOf(webhook).refund).toReversed().map(repeat));
     for (const { charge } of await ordersOf(opening)) await shop("/provider", { charge });
     await settled(opening, paid, kept);
@@ -364,12 +364,12 @@ test("bad input, a free order and a refund that staff have paid move no money", 
   await free.reaches(await free.pay("good", reference), "booked");
 
   relays.shop.target = null;
-  await kill(running.shop);
+  await running.shop?.stop("SIGKILL");
   const { as_of: cancelled } = await usher("DELETE", booking);
   const [{ refund }] = (await usher("GET", `${opening}/refunds?after=${cancelled}`)).refunds;
   const { as_of: marked } = await usher("PUT", `${opening}/refunds/${refund}/payment`);
   await usher("GET", `${opening}/refunds?after=${marked}`);
   await restart("shop");
-  await until(async () => assert.deepEqual((await ordersOf(opening)).flatMap((order) => order.refunds), [{ refund, state: "manual", amount: manual.total }]));
+  await eventually(async () => assert.deepEqual((await ordersOf(opening)).flatMap((order) => order.refunds), [{ refund, state: "manual", amount: manual.total }]));
   assert.deepEqual(providerTotals(), start);
 });

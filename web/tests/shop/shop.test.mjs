@@ -2,41 +2,32 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { joins, known } from "../console/console.mjs";
-import { twoHalls } from "../halls.mjs";
-import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "../service.mjs";
-import { Relay, kill, receiverAt, startShop, until } from "./shop-fixtures.mjs";
+import {
+  DESKTOP, MERCHANT_KEY, PHONE, done, eventually, holds, joinAndEnter, looksWell, open, scene, startBrowserAndService,
+  tempDir, twoHalls, visitor,
+} from "../support/index.mjs";
+import { Relay, receiverAt, startShop } from "./shop-fixtures.mjs";
 
-const directory = mkdtempSync(join(tmpdir(), "usher-shop-"));
 const site = new Relay();
-let service;
-let browser;
+await site.listen();
+const { service, browser } = await startBrowserAndService({
+  USHER_PAGES__PAYMENT_URL: `${site.base}/pay?opening={opening}&hold={hold}&payment={payment}`,
+  USHER_PAGES__WAITLIST_URL: `${site.base}/waitlist?opening={opening}&ticket={ticket}`,
+  USHER_WEBHOOKS__RECEIVERS: receiverAt(site.base),
+});
 let shop;
 before(async () => {
-  await site.listen();
-  service = await Service.start({
-    USHER_PAGES__PAYMENT_URL: `${site.base}/pay?opening={opening}&hold={hold}&payment={payment}`,
-    USHER_PAGES__WAITLIST_URL: `${site.base}/waitlist?opening={opening}&ticket={ticket}`,
-    USHER_WEBHOOKS__RECEIVERS: receiverAt(site.base),
-  });
-  shop = await startShop(directory, service.base);
+  shop = await startShop(tempDir(), service.base);
   site.target = shop.base;
-  browser = await launch();
 });
 after(async () => {
-  await browser?.close();
-  await kill(shop);
-  await service?.stop();
+  await shop?.stop("SIGKILL");
   site.close();
-  rmSync(directory, { recursive: true });
 });
 
 /** The opening's latest order, once it is in `state`. */
-const order = (opening, state) => until(async () => {
+const order = (opening, state) => eventually(async () => {
   const orders = await (await fetch(`${shop.base}/orders`)).json();
   const found = orders.findLast((each) => each.opening === opening);
   assert.equal(found?.state, state);
@@ -68,10 +59,7 @@ async function atTheShop(kind, policy = {}) {
   const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant", ...policy }, halls: twoHalls() });
   const context = await visitor(browser, kind);
   const page = await open(context, `${service.base}/openings/${opening}`);
-  for (const next of ["turn", "inside"]) {
-    await page.click("#main-action");
-    await scene(page, next);
-  }
+  await joinAndEnter(page);
   for (const id of ["G7", "G8"]) {
     await page.locator(`[data-seat="${id}"][data-state="free"]`).click();
   }
@@ -148,10 +136,7 @@ test("a bank that is slower than the hold's time leads to a booking", async () =
 test("a visitor on the waitlist closes the page, and the shop tells them when a seat comes back", async () => {
   const policy = { payment: "merchant", only_while_seats_last: true, waitlist_enter_within_s: 3_600, enter_within_s: 3_600 };
   const opening = await service.schedule({ opensInS: 0, policy });
-  const [buyer, hold] = [await joins(service, opening), randomUUID()];
-  await known(service, opening, `/tickets/${buyer.ticket}`, ({ state }) => state === "admitted");
-  await buyer.asks("PUT", `tickets/${buyer.ticket}/entry`);
-  await buyer.asks("PUT", `holds/${hold}`, { showing: "evening", seats: ["G6", "G7", "G8"] });
+  const { hold } = await holds(service, opening, ["G6", "G7", "G8"]);
   const { booking } = await service.settle(opening, hold);
 
   const context = await visitor(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
@@ -169,10 +154,8 @@ test("a visitor on the waitlist closes the page, and the shop tells them when a 
   await looksWell(page, "waitlisted-phone");
   await page.close();
 
-  let printed = "";
-  shop.child.stdout.on("data", (text) => { printed += text; });
   await service.operate("DELETE", `${opening}/bookings/${booking}`);
-  const link = await until(async () => /mail to kim@example.com: .* Open (\S+) /.exec(printed)[1]);
+  const link = await eventually(async () => /mail to kim@example.com: .* Open (\S+) /.exec(shop.stdout)[1]);
   await scene(await open(context, link), "turn");
   await done(context);
 });

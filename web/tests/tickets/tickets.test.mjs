@@ -1,18 +1,12 @@
 // The ticket after the booking: sent to another device, and found there.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { DESKTOP, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "../service.mjs";
+import { test } from "node:test";
+import {
+  DESKTOP, PHONE, done, joinAndEnter, looksWell, open, scene, startBrowserAndService, visitor,
+} from "../support/index.mjs";
 
-let service;
-let browser;
-before(async () => {
-  [service, browser] = [await Service.start(), await launch()];
-});
-after(async () => {
-  await browser.close();
-  await service.stop();
-});
+const { service, browser } = await startBrowserAndService();
 
 const titles = { ko: "노던 라이츠" };
 const text = (page, id) => page.textContent(`#${id}`);
@@ -21,9 +15,7 @@ const text = (page, id) => page.textContent(`#${id}`);
 async function bookAndSend(context, opening) {
   const page = await open(context, `${service.base}/openings/${opening}`);
   await scene(page, "open");
-  await page.click("#main-action");
-  await scene(page, "turn");
-  await page.click("#main-action");
+  await joinAndEnter(page);
   await page.click('#map [data-seat="G7"]');
   await page.click("#hold");
   await page.click("#held [name^=confirm]");
@@ -68,10 +60,8 @@ test("an open page shows the house's seats that go on sale and those that are ad
   const context = await visitor(browser, DESKTOP);
   const page = await open(context, `${service.base}/openings/${opening}`);
   const seat = (id, state) => page.waitForSelector(`#map [data-seat="${id}"][data-state="${state}"]`, { state: "attached" });
-  for (const name of ["open", "turn"]) {
-    await scene(page, name);
-    await page.click("#main-action");
-  }
+  await scene(page, "open");
+  await joinAndEnter(page);
   await seat("G6", "blocked");
   await service.operate("PATCH", `${opening}/showings/evening/seats`, { free: ["G6"] });
   await seat("G6", "free");

@@ -2,25 +2,18 @@
 // Refused joins and the ways in that the page offers: a place behind the draw, sign-in, and a later phase.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { joins } from "../console/console.mjs";
-import { inHours } from "./fan-fixtures.mjs";
-import { DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "../service.mjs";
+import { test } from "node:test";
+import {
+  DESKTOP, HOUR_S, done, inHours, joins, looksWell, open, scene, startBrowserAndService, visitor,
+} from "../support/index.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const HOUR_S = 3_600;
 const PATIENT = { enter_within_s: HOUR_S, stay_for_s: HOUR_S, hold_for_s: HOUR_S, away_after_s: HOUR_S };
-/** @type {any} */
-let service;
-/** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => {
-  // A file of usher's stands in for the organiser's sign-in page.
-  const settings = (/** @type {string} */ base) => ({ USHER_PAGES__SIGN_IN_URL: `${base}/web/shared/icon.svg?opening={opening}&language={language}` });
-  [service, browser] = [await Service.start(settings), await launch()];
-});
-after(() => Promise.all([browser?.close(), service?.stop()]));
+// A file of usher's stands in for the organiser's sign-in page.
+const { service, browser } = await startBrowserAndService((base) => ({
+  USHER_PAGES__SIGN_IN_URL: `${base}/web/shared/icon.svg?opening={opening}&language={language}`,
+}));
 
 const press = (/** @type {Page} */ page, /** @type {string} */ action) => page.click(`[data-does=${action}]:not([aria-disabled=true]):visible`);
 const hears = (/** @type {Page} */ page, /** @type {string} */ hasText) => page.locator("#live", { hasText }).waitFor({ state: "attached" });

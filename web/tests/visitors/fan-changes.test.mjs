@@ -3,30 +3,20 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { after, before, test } from "node:test";
-import { known } from "../console/console.mjs";
-import { twoHalls } from "../halls.mjs";
-import { DESKTOP, MERCHANT_KEY, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "../service.mjs";
+import { test } from "node:test";
+import {
+  DESKTOP, MERCHANT_KEY, PHONE, POSTER, done, hallsWithTypes, inHours, joinAndEnter, known, looksWell, open, scene,
+  startBrowserAndService, stubPoster, twoHalls, visitor, won,
+} from "../support/index.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, timezoneId: "Asia/Seoul" };
-const POSTER = "https://posters.example/film.svg";
 
-/** @type {any} */
-let service;
-/** @type {import("playwright-core").Browser} */
-let browser;
-before(async () => {
-  [service, browser] = [await Service.start({ USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}&total={total}" }), await launch()];
-});
-after(async () => {
-  await browser.close();
-  await service.stop();
+const { service, browser } = await startBrowserAndService({
+  USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}&total={total}",
 });
 
-const won = (/** @type {number} */ amount) => ({ amount, currency: "KRW" });
-const inHours = (/** @type {number} */ hours) => new Date(Date.now() + hours * 3_600_000).toISOString();
 /** Waits until visible text is there.
  * @type {(page: Page, where: string, text: string) => Promise<void>} */
 const shows = (page, where, text) => page.locator(where, { hasText: text }).locator("visible=true").first().waitFor();
@@ -34,9 +24,7 @@ const shows = (page, where, text) => page.locator(where, { hasText: text }).loca
 const lookAgain = (/** @type {Page} */ page) => page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
 
 function halls() {
-  /** @type {any} */
-  const made = twoHalls();
-  made.details.large.ticket_types = [{ name: "Adult", titles: { ko: "성인" } }, { name: "Youth", titles: { ko: "청소년" }, category_prices: { Prime: won(20_000) } }];
+  const made = hallsWithTypes();
   Object.assign(made.showings[0], { title: "Evening", venue: "Lumen Gangnam", region: "Seoul", time_zone: "Asia/Seoul", ends_at: inHours(26) });
   return made;
 }
@@ -44,10 +32,8 @@ function halls() {
 /** @type {(context: any, opening: string) => Promise<Page>} */
 async function inside(context, opening) {
   const page = await open(context, `${service.base}/openings/${opening}`);
-  for (const name of ["open", "turn"]) {
-    await scene(page, name);
-    await page.click("#main-action");
-  }
+  await scene(page, "open");
+  await joinAndEnter(page);
   await page.waitForSelector('[data-seat="G7"][data-state="free"]');
   return page;
 }
@@ -55,7 +41,7 @@ async function inside(context, opening) {
 test("ticket types are chosen per seat and keep their price, and a fan whose showing is cancelled gets in line again", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { cancel_until_s: 3_600, hold_for_s: 900, stay_for_s: 900 }, halls: halls(), poster: POSTER });
   const context = await visitor(browser, SMALL_PHONE);
-  await context.route(POSTER, (/** @type {any} */ route) => route.fulfill({ contentType: "image/svg+xml", body: '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="600"><rect width="400" height="600" fill="peru"/></svg>' }));
+  await stubPoster(context);
   const page = await inside(context, opening);
   const showing = (/** @type {object} */ change) => service.operate("PATCH", `${opening}/showings/evening`, change);
   const mapShare = async () => ((await page.locator("#map").boundingBox())?.height ?? 0) / 664;

@@ -1,12 +1,11 @@
 // @ts-check
 // One fan in every state, each in a tab, for the state table.
 
-import assert from "node:assert/strict";
-import { createHash, randomBytes, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { known } from "../console/console.mjs";
-import { oneSmallHall } from "../halls.mjs";
-import { MERCHANT_KEY, PATIENCE_MS } from "../service.mjs";
+import {
+  HOUR_S, MERCHANT_KEY, inHours, oneSmallHall, visitorClient, waitForState, waitUntil,
+} from "../support/index.mjs";
 
 /**
  * @typedef {import("playwright-core").Page} Page
@@ -25,18 +24,14 @@ const CONTROLS = {
   join: "[data-does=join]", again: "[data-does=again]", enter: "[data-does=enter]", choose: "#best-take", pay: "#held a.main",
   release: "#held [name^=release]", code: ".code",
 };
-const HOUR_S = 3_600;
-export const inHours = (/** @type {number} */ hours) => new Date(Date.now() + hours * HOUR_S * 1_000).toISOString();
 
 /** Takes a fan through the API as far as `steps` go. Returns what their device would have stored.
  * @param {any} service @param {string} opening @param {{until?: string, enters?: boolean, holds?: string[][]}} steps */
 async function fan(service, opening, { until = "admitted", holds = [], enters = holds.length > 0 }) {
-  const bytes = randomBytes(32);
-  const [secret, place] = [bytes.toString("base64url"), `tickets/${createHash("sha256").update(bytes).digest("hex")}`];
-  /** @type {(method: string, path: string, body?: object) => Promise<any>} */
-  const asks = (method, path, body) => service.operate(method, `${opening}/${path}`, body, secret);
+  const { secret, ticket, asks } = visitorClient(service, opening);
+  const place = `tickets/${ticket}`;
   await asks("PUT", place);
-  await known(service, opening, `/${place}`, (/** @type {any} */ { state } = {}) => state === until);
+  await waitForState(service, opening, `/${place}`, until);
   if (enters) await asks("PUT", `${place}/entry`);
   const held = holds.map((seats) => ({ hold: randomUUID(), secret, body: { showing: "evening", seats } }));
   for (const { hold, body } of held) await asks("PUT", `holds/${hold}`, body);
@@ -84,7 +79,8 @@ function observe(controls) {
 /** Waits until the page is as expected. @param {Page} page @param {Expected} expected @param {string} cell */
 export async function settles(page, { scene, can, news, hears, shows, hides }, cell) {
   const wanted = { scene, can, unseen: [], unheard: [], wrong: [] };
-  for (const until = Date.now() + PATIENCE_MS; ;) {
+  let last = {};
+  await waitUntil(() => `${cell} shows ${scene} (${can}); found ${JSON.stringify(last, null, 2)}`, async () => {
     const { seen, heard, ...state } = await page.evaluate(observe, CONTROLS);
     const found = {
       ...state,
@@ -92,8 +88,7 @@ export async function settles(page, { scene, can, news, hears, shows, hides }, c
       unheard: [...news, hears].filter((text) => !heard.includes(text)),
       wrong: [...hides.filter((text) => seen.includes(text)), ...[COMPLETE].filter((text) => heard.includes(text) && seen.includes(WAS_CANCELLED))],
     };
-    if (isDeepStrictEqual(found, wanted)) return;
-    if (Date.now() > until) assert.fail(`${cell}: expected ${scene} (${can}), found ${JSON.stringify({ ...found, seen, heard }, null, 2)}`);
-    await new Promise((done) => setTimeout(done, 200));
-  }
+    last = { ...found, seen, heard };
+    return isDeepStrictEqual(found, wanted);
+  }, 200);
 }

@@ -12,8 +12,7 @@ import { fitted } from "../../seats/section-map.js";
 import { period } from "../../seats/showings.js";
 import { Refusal } from "../../waiting-room/refusal.js";
 import { scene } from "../../waiting-room/scene.js";
-
-const won = (/** @type {number} */ amount) => ({ amount, currency: "KRW" });
+import { won } from "../support/fixtures.mjs";
 
 test("a showing overrides the plan's prices key by key, and its ticket types as a whole", () => {
   const plan = {

@@ -3,10 +3,9 @@
 // Every fan is checked after every action. A fan whom a row does not name must stay as before.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { known } from "../console/console.mjs";
-import { cast, inHours, settles } from "./fan-fixtures.mjs";
-import { Service, launch, looksWell, visitor } from "../service.mjs";
+import { before, test } from "node:test";
+import { inHours, known, looksWell, startBrowserAndService, visitor, waitForState } from "../support/index.mjs";
+import { cast, settles } from "./fan-fixtures.mjs";
 
 /**
  * @typedef {import("./fan-fixtures.mjs").Expected} Expected
@@ -38,10 +37,9 @@ const RELEASED = "Your seats are no longer held";
 const REASON = "<b>Automated</b> joins";
 const NO_COUNTS = ["Sold out", ...[19, 20, 21, 22, 23, 24].map((count) => `${count} left`)];
 
-/** @type {any} */
-let service;
-/** @type {import("playwright-core").Browser} */
-let browser;
+const { service, browser } = await startBrowserAndService({
+  USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}",
+});
 /** @type {any} */
 let context;
 /** @type {Record<string, import("playwright-core").Page>} */
@@ -97,7 +95,7 @@ const TABLE = {
   },
   "sell the showing again": {
     act: async (given) => {
-      await known(service, given.booking, "", (/** @type {any} */ { state } = {}) => state === "cancelled");
+      await waitForState(service, given.booking, "", "cancelled");
       return inBoth("PATCH", "showings/evening", { cancelled: false })(given);
     },
     cells: {
@@ -170,13 +168,11 @@ const SALES = {
 };
 
 before(async () => {
-  [service, browser] = [await Service.start({ USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}" }), await launch()];
   context = await visitor(browser, { viewport: { width: 390, height: 664 }, locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
   // Each tab is a device of its own, at a fraction of a browser context's cost.
   await context.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => sessionStorage }));
   for (const name of FANS) tabs[name] = await context.newPage();
 });
-after(() => Promise.all([browser?.close(), service?.stop()]));
 
 /** @param {Record<string, Expected>} expected @param {Record<string, Cell>} cells */
 function apply(expected, cells) {

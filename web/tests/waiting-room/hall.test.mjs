@@ -2,25 +2,18 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { figure } from "../../seats/figures.js";
-import { largeHall, twoHalls } from "../halls.mjs";
-import { DESKTOP, PHONE, Service, done, launch, looksWell, open, scene, visitor } from "../service.mjs";
+import {
+  DESKTOP, PHONE, done, getJson, joinAndEnter, largeHall, looksWell, open, says, scene, startBrowserAndService,
+  twoHalls, visitor,
+} from "../support/index.mjs";
 
 const TOUCH = { ...PHONE, hasTouch: true, isMobile: true };
 
-let service;
-let browser;
-before(async () => {
-  [service, browser] = [await Service.start(), await launch()];
-});
-after(async () => {
-  await browser.close();
-  await service.stop();
-});
+const { service, browser } = await startBrowserAndService();
 
 const at = (opening) => `${service.base}/openings/${opening}`;
-const says = (page, id, text) => page.waitForFunction(([id, text]) => document.getElementById(id).textContent.includes(text), [id, text]);
 
 /** How a hall of rows of five, nine and five seats shows a text. */
 function shown(text, rows = 11) {
@@ -90,11 +83,11 @@ test("who said where they would like to sit has the seats by one tap on their tu
   await page.click("#main-action");
   await scene(page, "turn");
   await page.reload();
-  await says(page, "main-action", "3석 잡기");
+  await says(page, "#main-action", "3석 잡기");
   await looksWell(page, "turn-wish-phone");
   await page.click("#main-action");
   await page.waitForSelector("#held h2");
-  const { seats } = await (await fetch(`${service.base}/v1/openings/${opening}/showings/evening/seats`)).json();
+  const { seats } = await getJson(service, `${opening}/showings/evening/seats`);
   const held = seats.filter(({ state }) => state === "held").map(({ seat }) => seat);
   assert.equal(held.length, 3);
   assert.ok(held.every((seat) => /^[JKL]/.test(seat)), held);
@@ -122,10 +115,7 @@ test("a large hall opens as sections with what they cost and what is left, and a
   const opening = await service.schedule({ opensInS: 1, halls: largeHall() });
   const context = await visitor(browser, DESKTOP);
   const page = await open(context, at(opening));
-  await page.click("#main-action");
-  await scene(page, "turn");
-  await page.click("#main-action");
-  await scene(page, "inside");
+  await joinAndEnter(page);
   await page.waitForSelector("#map .section");
   await looksWell(page, "sections-desktop");
   const sections = await page.locator("#map .section").evaluateAll((all) => all.map((section) => section.getAttribute("aria-label")));
@@ -152,10 +142,7 @@ test("the ticket can be kept as a file that opens without a network", async () =
   const opening = await service.schedule({ opensInS: 1, halls: twoHalls() });
   const context = await visitor(browser, DESKTOP);
   const page = await open(context, at(opening));
-  for (const name of ["turn", "inside"]) {
-    await page.click("#main-action");
-    await scene(page, name);
-  }
+  await joinAndEnter(page);
   await page.click("#best-take");
   await page.click("#held [name^=confirm]");
   await page.waitForSelector("#bookings .code path");

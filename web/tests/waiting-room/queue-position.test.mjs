@@ -2,23 +2,14 @@
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
-import { after, before, test } from "node:test";
-import { DESKTOP, PHONE, Service, done, launch, open, scene, visitor, withoutLongTimers } from "../service.mjs";
+import { test } from "node:test";
+import {
+  DESKTOP, PHONE, done, joinAndEnter, open, scene, startBrowserAndService, visitor, waitForState, withoutLongTimers,
+} from "../support/index.mjs";
 
-let service;
-let browser;
-before(async () => {
-  [service, browser] = [await Service.start(), await launch()];
-});
-after(async () => {
-  await browser.close();
-  await service.stop();
-});
+const { service, browser } = await startBrowserAndService();
 
 const at = (opening) => `${service.base}/openings/${opening}`;
-const isOpen = async (opening) => {
-  while ((await (await fetch(`${service.base}/v1/openings/${opening}`)).json()).state !== "open") await new Promise((done) => setTimeout(done, 50));
-};
 /** So many get in line before whoever comes next. */
 const crowd = async (opening, count) => {
   for (let i = 0; i < count; i += 1) {
@@ -29,7 +20,7 @@ const crowd = async (opening, count) => {
 
 test("a reload shows the true position at once, however far the line has come", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { capacity: 10, enter_within_s: 600 } });
-  await isOpen(opening);
+  await waitForState(service, opening, "", "open");
   await crowd(opening, 30);
   const context = await visitor(browser, DESKTOP);
   const page = await open(context, at(opening));
@@ -44,7 +35,7 @@ test("a reload shows the true position at once, however far the line has come", 
 
 test("a double tap enters, and neither leaves nor picks another showing", async () => {
   const opening = await service.schedule({ opensInS: 1 });
-  await isOpen(opening);
+  await waitForState(service, opening, "", "open");
   const context = await visitor(browser, { ...PHONE, locale: "en-US" });
   const page = await open(context, `${at(opening)}/`);
   await page.click("#main-action");
@@ -78,14 +69,11 @@ test("who was to load the seats later has them as soon as their turn comes", asy
 
 test("over plain http, by a name of the network, people get in and hold seats as elsewhere", async () => {
   const opening = await service.schedule({ opensInS: 1 });
-  await isOpen(opening);
+  await waitForState(service, opening, "", "open");
   const context = await visitor(browser, DESKTOP);
   const page = await open(context, at(opening).replace("127.0.0.1", "tickets.test"));
   assert.equal(await page.evaluate(() => isSecureContext), false);
-  await page.click("#main-action");
-  await scene(page, "turn");
-  await page.click("#main-action");
-  await scene(page, "inside");
+  await joinAndEnter(page);
   await page.click('[data-seat="G7"][data-state="free"]');
   await page.click("#hold");
   await page.waitForSelector('[data-seat="G7"][data-state="mine"]', { state: "attached" });

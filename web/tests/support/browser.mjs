@@ -1,0 +1,38 @@
+// @ts-check
+// Setup for browser tests, and steps on the visitor's page.
+
+import { after } from "node:test";
+import { Service, launch, scene } from "../service.mjs";
+
+/** @import { Page } from "playwright-core" */
+/** @typedef {Service & {dir: string, schedule(options?: object): Promise<string>}} RunningService */
+
+export const POSTER = "https://posters.example/film.svg";
+
+/**
+ * Starts Chromium and usher for a test file, and stops both after its last test.
+ * @param {Record<string, string> | ((base: string) => Record<string, string>)} [settings] usher's environment.
+ * @param {string[]} [browserFlags]
+ */
+export async function startBrowserAndService(settings = {}, browserFlags = []) {
+  // The browser starts first because Playwright kills it at exit, so a failed start of usher leaks no process.
+  const browser = await launch(browserFlags);
+  const service = /** @type {RunningService} */ (await Service.start(settings));
+  after(() => browser.close().finally(() => service.stop()));
+  return { browser, service };
+}
+
+/** Joins the queue on the visitor's page, waits for admission, and enters the seat window. @param {Page} page */
+export async function joinAndEnter(page) {
+  for (const nextScene of ["turn", "inside"]) {
+    await page.click("#main-action");
+    await scene(page, nextScene);
+  }
+}
+
+/** Serves a plain image at the poster's URL. @param {import("playwright-core").BrowserContext} context */
+export const stubPoster = (context) => context.route(POSTER, (route) => route.fulfill({
+  contentType: "image/svg+xml",
+  body: '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="600">'
+    + '<rect width="400" height="600" fill="peru"/></svg>',
+}));
