@@ -2,11 +2,11 @@
 // The console's start: language, theme and signing in. Everything that it does afterwards
 // is a call of the public API.
 
-import { Desk, Refused, explained } from "./shell/api-client.js";
+import { Desk as ApiClient, Refused as ApiError, explained as errorMessage } from "./shell/api-client.js";
 import { byId, field, form, html } from "./widgets/markup.js";
-import { notice } from "./shell/notices.js";
-import { doorShift, theme } from "./shell/saved-settings.js";
-import { say } from "./localization/localization.js";
+import { notice as showNotice } from "./shell/notices.js";
+import { doorShift as doorSession, theme } from "./shell/saved-settings.js";
+import { say as localize } from "./localization/localization.js";
 import { Shell } from "./shell/shell.js";
 import { languageButtons } from "../shared/language.js";
 
@@ -19,42 +19,42 @@ const isDark = () => (root.dataset.theme ? root.dataset.theme === "dark" : match
 /** @param {string | null | undefined} name */
 function showTheme(name) {
   if (name) root.dataset.theme = name;
-  byId("theme").textContent = isDark() ? say("Light", "밝게") : say("Dark", "어둡게");
+  byId("theme").textContent = isDark() ? localize("Light", "밝게") : localize("Dark", "어둡게");
 }
 
 /** @param {HTMLInputElement} input */
 async function signIn(input) {
   const key = input.value;
   input.value = "";
-  const desk = new Desk(key);
+  const api = new ApiClient(key);
   try {
-    const me = await desk.read("/v1/console");
-    if (me.role === "door") doorShift.keep({ key, me });
-    shell = new Shell(desk, me);
-  } catch (refused) {
-    if (!(refused instanceof Refused)) throw refused;
-    return notice("trouble", explained(refused));
+    const me = await api.read("/v1/console");
+    if (me.role === "door") doorSession.keep({ key, me });
+    shell = new Shell(api, me);
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    return showNotice("trouble", errorMessage(error));
   }
-  notice("trouble", "");
+  showNotice("trouble", "");
   shell.start();
 }
 
 function askForKey() {
   const key = html("input", { id: "key", type: "password", autocomplete: "current-password", required: true, spellcheck: "false" });
   byId("main").replaceChildren(form({ id: "sign-in" }, () => signIn(key),
-    html("h2", {}, say("The console, for staff", "운영 콘솔")),
-    field(say("Your key", "키"), key, "wide"),
-    html("p", {}, html("button", { class: "main" }, say("Sign in", "로그인"))),
-    html("p", { class: "soft" }, say(
+    html("h2", {}, localize("The console, for staff", "운영 콘솔")),
+    field(localize("Your key", "키"), key, "wide"),
+    html("p", {}, html("button", { class: "main" }, localize("Sign in", "로그인"))),
+    html("p", { class: "soft" }, localize(
       "The key is gone when you close or reload this page. A door's key outlasts a reload.",
       "키는 페이지를 닫거나 새로고침하면 사라집니다. 입장 확인용 키는 새로고침해도 유지됩니다."))));
   key.focus();
 }
 
 addEventListener("unhandledrejection", (event) => {
-  if (!(event.reason instanceof Refused)) return;
+  if (!(event.reason instanceof ApiError)) return;
   event.preventDefault();
-  notice("answer", explained(event.reason), true);
+  showNotice("answer", errorMessage(event.reason), true);
 });
 byId("theme").addEventListener("click", () => {
   showTheme(isDark() ? "light" : "dark");
@@ -65,8 +65,8 @@ languageButtons(() => {
   if (shell) shell.mount();
   else askForKey();
 });
-const shift = doorShift.read();
-if (shift) {
-  shell = new Shell(new Desk(shift.key), shift.me);
+const savedSession = doorSession.read();
+if (savedSession) {
+  shell = new Shell(new ApiClient(savedSession.key), savedSession.me);
   shell.start();
 }

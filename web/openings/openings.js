@@ -2,13 +2,13 @@
 // The start page: the tickets saved on this device, and the openings that are on sale or coming up.
 
 import { storedTickets } from "./stored-tickets.js";
-import { element, say } from "../seats/element.js";
-import { beginning } from "../seats/showings.js";
-import { current } from "../shared/listing.js";
+import { element, say as setText } from "../seats/element.js";
+import { beginning as formatStart } from "../seats/showings.js";
+import { current as fetchCurrentOpenings } from "../shared/listing.js";
 import { languageMenu } from "../shared/language.js";
-import { dress, organiser } from "../shared/organiser.js";
-import { within } from "../shared/session.js";
-import { called, localMoment } from "../shared/words.js";
+import { dress as applyBranding, organiser } from "../shared/organiser.js";
+import { within as timeoutSignal } from "../shared/session.js";
+import { called as titleInLanguage, localMoment as formatLocalDateTime } from "../shared/words.js";
 
 /** @typedef {import("../shared/listing.js").Listed} Listed */
 
@@ -18,11 +18,11 @@ const pathOf = (/** @type {string} */ opening) => `/openings/${encodeURIComponen
 
 let tag = "en";
 /** @type {typeof import("../languages/en.js").default} */
-let said;
+let messages;
 /** @type {Listed[] | "loading" | "failed"} */
 let openings = "loading";
 
-/** @param {Listed} opening @returns {keyof typeof said.list.states} */
+/** @param {Listed} opening @returns {keyof typeof messages.list.states} */
 function stateOf({ state, cancelled, sold_out: isSoldOut }) {
   if (cancelled) return "cancelled";
   if (state === "scheduled" || state === "draining") return state;
@@ -32,9 +32,9 @@ function stateOf({ state, cancelled, sold_out: isSoldOut }) {
 
 /** @param {Listed} opening */
 function openingRow(opening) {
-  const [words, state] = [said.list, stateOf(opening)];
-  const at = (/** @type {string} */ time) => localMoment(tag, Date.parse(time));
-  const when = state === "scheduled" ? words.opens(at(opening.opens_at)) : words.closes(at(opening.closes_at));
+  const [words, state] = [messages.list, stateOf(opening)];
+  const formatTime = (/** @type {string} */ time) => formatLocalDateTime(tag, Date.parse(time));
+  const timeText = state === "scheduled" ? words.opens(formatTime(opening.opens_at)) : words.closes(formatTime(opening.closes_at));
   // A poster that does not load leaves the neutral artwork.
   const poster = opening.poster ? element("img", { alt: "", loading: "lazy", src: opening.poster, onerror: (/** @type {any} */ { target }) => target.remove() }) : null;
   return element("li", {}, element(
@@ -42,9 +42,9 @@ function openingRow(opening) {
     element("span", { class: "artwork" }, poster),
     element(
       "span", { class: "lines" },
-      element("b", { textContent: called(tag, opening) }),
+      element("b", { textContent: titleInLanguage(tag, opening) }),
       element("span", { class: "state", "data-state": state, textContent: words.states[state] }),
-      state === "cancelled" ? null : element("span", { class: "soft", textContent: when }),
+      state === "cancelled" ? null : element("span", { class: "soft", textContent: timeText }),
     ),
   ));
 }
@@ -52,26 +52,26 @@ function openingRow(opening) {
 /** @param {import("../seats/saved-tickets.js").SavedTicket} ticket */
 function ticketRow(ticket) {
   const { opening, link, showing, seats, reference, isCancelled } = ticket;
-  const details = [showing && beginning(tag, showing), showing && [called(tag, showing), showing.venue].filter(Boolean).join(" · "), [seats, reference].filter(Boolean).join(" · ")];
+  const details = [showing && formatStart(tag, showing), showing && [titleInLanguage(tag, showing), showing.venue].filter(Boolean).join(" · "), [seats, reference].filter(Boolean).join(" · ")];
   return element("li", {}, element("a", { href: `${pathOf(opening)}${link ? `#ticket=${link}` : ""}` }, element(
     "span", { class: "lines" },
-    element("b", { textContent: called(tag, ticket) }),
-    isCancelled ? element("span", { class: "state", textContent: said.seats.cancelled }) : null,
+    element("b", { textContent: titleInLanguage(tag, ticket) }),
+    isCancelled ? element("span", { class: "state", textContent: messages.seats.cancelled }) : null,
     ...details.filter(Boolean).map((text) => element("span", { textContent: text })),
   )));
 }
 
 function render() {
-  const words = said.list;
+  const words = messages.list;
   document.title = [words.title, organiser].filter(Boolean).join(" · ");
   const tickets = storedTickets(Date.now());
   $("mine").hidden = tickets.length === 0;
   $("list-title").classList.toggle("unseen", tickets.length === 0);
   $("tickets").replaceChildren(...tickets.map(ticketRow));
   const texts = { title: words.title, "mine-title": words.mine, "mine-note": words.mineNote, "list-title": words.current, retry: openings === "failed" ? words.retry : null };
-  for (const [id, text] of Object.entries(texts)) say($(id), text);
+  for (const [id, text] of Object.entries(texts)) setText($(id), text);
   const listed = Array.isArray(openings) ? openings : [];
-  say($("none"), openings === "loading" ? said.page.loading : openings === "failed" ? words.failed : listed.length === 0 ? words.none : null);
+  setText($("none"), openings === "loading" ? messages.page.loading : openings === "failed" ? words.failed : listed.length === 0 ? words.none : null);
   $("list").replaceChildren(...listed.map(openingRow));
 }
 
@@ -79,10 +79,10 @@ async function load() {
   openings = "loading";
   render();
   try {
-    const found = await current(async (url) => {
-      const answer = await fetch(url, { credentials: "omit", signal: within(TIMEOUT_MS) });
-      if (!answer.ok) throw new Error(`${url}: ${answer.status}`);
-      return answer.json();
+    const found = await fetchCurrentOpenings(async (url) => {
+      const response = await fetch(url, { credentials: "omit", signal: timeoutSignal(TIMEOUT_MS) });
+      if (!response.ok) throw new Error(`${url}: ${response.status}`);
+      return response.json();
     });
     openings = found.sort((a, b) => Number(a.cancelled ?? false) - Number(b.cancelled ?? false) || Date.parse(a.opens_at) - Date.parse(b.opens_at));
   } catch {
@@ -91,9 +91,9 @@ async function load() {
   render();
 }
 
-dress();
-await languageMenu((chosen, all) => {
-  [tag, said] = [chosen, all];
+applyBranding();
+await languageMenu((newTag, newMessages) => {
+  [tag, messages] = [newTag, newMessages];
   render();
 });
 $("retry").addEventListener("click", load);

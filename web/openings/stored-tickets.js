@@ -4,10 +4,10 @@
 /** @typedef {import("../seats/saved-tickets.js").SavedTicket} SavedTicket */
 
 /** A ticket stays listed for this long after its showing. */
-const LISTED_MS = 86_400_000;
+const LISTED_AFTER_END_MS = 86_400_000;
 
 /** @param {string} key @returns {SavedTicket[]} */
-function read(key) {
+function readTickets(key) {
   try {
     return JSON.parse(localStorage.getItem(key) ?? "[]");
   } catch {
@@ -15,7 +15,7 @@ function read(key) {
   }
 }
 
-function keys() {
+function ticketStorageKeys() {
   try {
     return Object.keys(localStorage).filter((key) => /^usher:.+:tickets$/.test(key));
   } catch {
@@ -29,9 +29,9 @@ function keys() {
  * @param {number} now
  */
 export function storedTickets(now) {
-  const all = keys().flatMap(read).sort((a, b) => a.savedAt - b.savedAt);
+  const all = ticketStorageKeys().flatMap(readTickets).sort((a, b) => a.savedAt - b.savedAt);
   const startOf = (/** @type {SavedTicket} */ { showing }) => Date.parse(showing?.starts_at ?? "");
   return [...new Map(all.map((ticket) => [`${ticket.opening} ${ticket.reference}`, ticket])).values()]
-    .filter(({ showing }) => showing && Date.parse(showing.ends_at ?? showing.starts_at) + LISTED_MS > now)
+    .filter(({ showing }) => showing && Date.parse(showing.ends_at ?? showing.starts_at) + LISTED_AFTER_END_MS > now)
     .sort((a, b) => startOf(a) - startOf(b));
 }

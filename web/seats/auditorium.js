@@ -7,21 +7,21 @@ import { Showings, isOver } from "./showings.js";
 import { Problem } from "../shared/session.js";
 
 /** The most showings that a request can name. */
-const MAX_ONLY = 100;
+const MAX_SHOWINGS_PER_REQUEST = 100;
 
 export class Auditorium {
   #halls = new Map();
-  #asking = new Map();
+  #hallRequests = new Map();
   #seatFeed = null;
   #showings;
   #status = null;
-  #looks = true;
+  #needsHall = true;
   showing = null;
   /** The hall that is looked at, once its seats are known. */
   hall = null;
   /** Whether somebody chooses here, to whom a seat matters at once. */
-  #hurries = false;
-  #left = null;
+  #isUrgent = false;
+  #freeByCategory = null;
   /** The plan of the showing that is looked at, and which of the house's seats are on sale there. */
   #plan = null;
   #released = new Set();
@@ -31,38 +31,38 @@ export class Auditorium {
    * each failure, and null when well. */
   constructor(session, feed, { onHall, onShowings, onSeats, onTrouble }) {
     Object.assign(this, { session, feed, onHall, onSeats, onTrouble });
-    this.#showings = new Showings(session, { onShowings: () => { this.#changed(); this.#choose(); onShowings(); }, onTrouble });
+    this.#showings = new Showings(session, { onShowings: () => { this.#applyShowingChanges(); this.#selectShowing(); onShowings(); }, onTrouble });
   }
 
   /** A waiting page's seats can be minutes old, so they are polled as soon as the visitor enters. */
-  set hurries(hurries) {
-    if (hurries && !this.#hurries && !this.feed.live) this.#seatFeed?.wake();
-    this.#hurries = hurries;
+  set hurries(isUrgent) {
+    if (isUrgent && !this.#isUrgent && !this.feed.live) this.#seatFeed?.wake();
+    this.#isUrgent = isUrgent;
   }
 
   get showings() { return this.#showings.list; }
 
   /** Takes note of a status: asks for the showings where there is another list of
    * them, and looks at one as long as somebody `looks`. */
-  follow(status, looks) {
+  follow(status, needsHall) {
     this.#status = status;
-    this.#looks = looks;
+    this.#needsHall = needsHall;
     this.#showings.follow(status);
-    if (!looks || !this.showing) this.#choose();
+    if (!needsHall || !this.showing) this.#selectShowing();
   }
 
   /** Staff may have given the showing another hall, changed its prices, or put the house's seats on sale. */
-  #changed() {
-    const shown = this.showingOf(this.showing);
-    if (!shown) return;
-    if (shown.plan !== this.#plan) {
+  #applyShowingChanges() {
+    const details = this.showingOf(this.showing);
+    if (!details) return;
+    if (details.plan !== this.#plan) {
       this.showing = null;
-      return void this.look(shown.showing);
+      return void this.look(details.showing);
     }
     this.#reprice();
-    const touched = [...this.#released, ...shown.released ?? []];
-    this.#released = new Set(shown.released);
-    if (touched.length > 0) this.#told(this.#seatFeed, touched);
+    const touched = [...this.#released, ...details.released ?? []];
+    this.#released = new Set(details.released);
+    if (touched.length > 0) this.#applySeatChanges(this.#seatFeed, touched);
   }
 
   /** Showings with the same plan share a hall, which has the prices of the one that is looked at. */
@@ -70,28 +70,28 @@ export class Auditorium {
 
   /** The showing that was looked at before, even if it is no longer sold: only the visitor changes it. Else the
    * first that is sold. */
-  #choose() {
+  #selectShowing() {
     const { list } = this.#showings;
-    const known = [this.showing, this.session.recall("showing")].find((name) => this.showingOf(name));
-    this.look(this.#looks ? known ?? (list.find((shown) => !this.isOver(shown)) ?? list[0])?.showing ?? null : null);
+    const previous = [this.showing, this.session.recall("showing")].find((name) => this.showingOf(name));
+    this.look(this.#needsHall ? previous ?? (list.find((details) => !this.isOver(details)) ?? list[0])?.showing ?? null : null);
   }
 
   /** The number of seats left by showing, for at least `wanted`. One URL for all visitors caches best, unless the list is long.
-   * @param {string[]} wanted
+   * @param {string[]} showingIds
    * @returns {Promise<Record<string, number>>} */
-  async seatsLeft(wanted) {
-    if (wanted.length === 0) return {};
-    const only = this.showings.length > MAX_ONLY && wanted.length <= MAX_ONLY ? `&only=${wanted.join(",")}` : "";
+  async seatsLeft(showingIds) {
+    if (showingIds.length === 0) return {};
+    const only = this.showings.length > MAX_SHOWINGS_PER_REQUEST && showingIds.length <= MAX_SHOWINGS_PER_REQUEST ? `&only=${showingIds.join(",")}` : "";
     return (await this.session.request("GET", `${this.session.base}/showings?seats_left=true${only}`)).seats_left;
   }
   /** How often the server allows a waiting page to ask. */
   get pollAfterMs() { return this.#status.poll_after_ms; }
 
-  isOver(shown) { return isOver(shown, this.#status, this.session.now()); }
+  isOver(details) { return isOver(details, this.#status, this.session.now()); }
   /** Whether the showing that is looked at is cancelled or no longer sold. */
   get isOff() {
-    const shown = this.showingOf(this.showing);
-    return Boolean(shown) && this.isOver(shown);
+    const details = this.showingOf(this.showing);
+    return Boolean(details) && this.isOver(details);
   }
   get isAllCancelled() { return this.showings.length > 0 && this.showings.every(({ cancelled }) => cancelled); }
   /** @returns {import("./showings.js").Showing | undefined} */
@@ -102,24 +102,24 @@ export class Auditorium {
     if (showing === this.showing) return;
     this.#seatFeed?.stop();
     Object.assign(this, { showing, hall: null });
-    const shown = this.showingOf(showing);
-    if (!this.#asking.has(shown?.plan)) this.#halls.delete(showing);
-    [this.#plan, this.#released] = [shown?.plan, new Set(shown?.released)];
+    const details = this.showingOf(showing);
+    if (!this.#hallRequests.has(details?.plan)) this.#halls.delete(showing);
+    [this.#plan, this.#released] = [details?.plan, new Set(details?.released)];
     this.onHall();
     // The service's news come by the same connection.
     if (showing === null) return void this.feed.watch(null);
     this.session.remember("showing", showing);
     const feed = new SeatFeed(this.session, this.feed, showing, {
-      onSeats: (ids) => this.#told(feed, ids),
+      onSeats: (ids) => this.#applySeatChanges(feed, ids),
       onTrouble: this.onTrouble,
       // While many wait, all look seldom.
-      every: () => (this.#hurries ? 0 : this.#status.poll_after_ms),
+      every: () => (this.#isUrgent ? 0 : this.#status.poll_after_ms),
     });
     this.#seatFeed = feed;
     feed.start();
     try {
       await this.hallOf(showing);
-      this.#told(feed, []);
+      this.#applySeatChanges(feed, []);
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
       this.onTrouble(problem);
@@ -129,11 +129,11 @@ export class Auditorium {
     }
   }
 
-  #told(feed, ids) {
+  #applySeatChanges(feed, ids) {
     if (feed !== this.#seatFeed || feed.version < 0) return;
     const hall = this.#halls.get(this.showing);
     if (!hall) return;
-    this.#left = null;
+    this.#freeByCategory = null;
     if (this.hall) return void this.onSeats(hall.seatsOf(ids));
     this.hall = hall;
     this.#reprice();
@@ -144,13 +144,13 @@ export class Auditorium {
   hallOf(showing) {
     const plan = this.showingOf(showing)?.plan;
     if (!plan) return Promise.resolve(null);
-    if (!this.#asking.has(plan)) {
+    if (!this.#hallRequests.has(plan)) {
       const url = `${this.session.base}/plans/${encodeURIComponent(plan)}`;
-      const asked = this.session.request("GET", url).then((drawn) => new Hall(drawn));
-      this.#asking.set(plan, asked);
-      asked.catch(() => this.#asking.delete(plan));
+      const request = this.session.request("GET", url).then((planDocument) => new Hall(planDocument));
+      this.#hallRequests.set(plan, request);
+      request.catch(() => this.#hallRequests.delete(plan));
     }
-    return this.#asking.get(plan).then((hall) => {
+    return this.#hallRequests.get(plan).then((hall) => {
       this.#halls.set(showing, hall);
       return hall;
     });
@@ -165,11 +165,11 @@ export class Auditorium {
 
   /** How many seats of each category are free. */
   get left() {
-    if (!this.#left) {
-      this.#left = this.hall.categories.map(() => 0);
-      for (const seat of this.hall.seats) if (this.isFree(seat)) this.#left[seat.category] += 1;
+    if (!this.#freeByCategory) {
+      this.#freeByCategory = this.hall.categories.map(() => 0);
+      for (const seat of this.hall.seats) if (this.isFree(seat)) this.#freeByCategory[seat.category] += 1;
     }
-    return this.#left;
+    return this.#freeByCategory;
   }
 
   get free() { return this.left.reduce((sum, left) => sum + left, 0); }
@@ -177,7 +177,7 @@ export class Auditorium {
   /** What a refusal says of seats: the drawing may be behind it, and is never ahead. */
   correct(seats) {
     seats.forEach(({ seat, why }) => this.#seatFeed?.states.set(seat, why));
-    this.#left = null;
+    this.#freeByCategory = null;
   }
 
   /** Asks what has changed, true of `after`. */

@@ -2,7 +2,7 @@
 // A booking as an entry for the visitor's calendar (RFC 5545).
 
 /** @param {string} text */
-const escaped = (text) => text.replace(/[\\;,]/g, "\\$&").replace(/\r?\n/g, "\\n");
+const escapeText = (text) => text.replace(/[\\;,]/g, "\\$&").replace(/\r?\n/g, "\\n");
 /** @param {number} ms */
 const utc = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, "");
 
@@ -10,7 +10,7 @@ const utc = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, "");
  * Lines have at most 75 bytes: a longer one goes on in the next, behind a space.
  * @param {string} line
  */
-function folded(line) {
+function foldLine(line) {
   const bytes = (/** @type {string} */ text) => new TextEncoder().encode(text).length;
   let [lines, last] = ["", ""];
   for (const character of line) {
@@ -28,8 +28,8 @@ export function calendar({ id, title, where, note, startsAt, endsAt, now }) {
   const lines = [
     "BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//usher//booking//EN", "BEGIN:VEVENT", `UID:${id}`, `DTSTAMP:${utc(now)}`,
     `DTSTART:${utc(startsAt)}`, ...(endsAt ? [`DTEND:${utc(endsAt)}`] : []),
-    `SUMMARY:${escaped(title)}`, `LOCATION:${escaped(where)}`, `DESCRIPTION:${escaped(note)}`,
+    `SUMMARY:${escapeText(title)}`, `LOCATION:${escapeText(where)}`, `DESCRIPTION:${escapeText(note)}`,
     "END:VEVENT", "END:VCALENDAR", "",
   ];
-  return lines.map(folded).join("\r\n");
+  return lines.map(foldLine).join("\r\n");
 }

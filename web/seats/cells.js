@@ -1,13 +1,13 @@
 // @ts-check
 // Which places are near another, without looking at all of them.
 
-/** @typedef {{x: number, y: number}} Place */
+/** @typedef {{x: number, y: number}} Point */
 
 /** Cells in a row: more than any hall has. */
-const ACROSS = 1e7;
+const CELLS_PER_ROW = 1e7;
 
-/** @template {Place} T */
-export class Cells {
+/** @template {Point} T */
+export class SpatialGrid {
   /** @type {Map<number, T[]>} */
   #cells = new Map();
 
@@ -16,30 +16,34 @@ export class Cells {
     this.size = size;
   }
 
-  /** @param {Place} place */
+  /** @param {Point} point */
   #cellOf({ x, y }) {
-    return Math.floor(y / this.size) * ACROSS + Math.floor(x / this.size);
+    return Math.floor(y / this.size) * CELLS_PER_ROW + Math.floor(x / this.size);
   }
 
-  /** @param {T} place */
-  add(place) {
-    const at = this.#cellOf(place);
-    const there = this.#cells.get(at);
-    if (there) there.push(place);
-    else this.#cells.set(at, [place]);
+  /** @param {T} point */
+  add(point) {
+    const cellIndex = this.#cellOf(point);
+    const cell = this.#cells.get(cellIndex);
+    if (cell) cell.push(point);
+    else this.#cells.set(cellIndex, [point]);
   }
 
   /**
    * Those in the cell of a place and in the eight around it.
-   * @param {Place} place
+   * @param {Point} point
    */
-  near(place) {
-    const at = this.#cellOf(place);
+  near(point) {
+    const cellIndex = this.#cellOf(point);
     /** @type {T[]} */
     const found = [];
     for (let i = 0; i < 9; i += 1) {
-      found.push(...this.#cells.get(at + (Math.floor(i / 3) - 1) * ACROSS + (i % 3) - 1) ?? []);
+      found.push(...this.#cells.get(cellIndex + (Math.floor(i / 3) - 1) * CELLS_PER_ROW + (i % 3) - 1) ?? []);
     }
     return found;
   }
 }
+
+/** @deprecated Use `SpatialGrid`. */
+export const Cells = SpatialGrid;
+/** @template {Point} T @typedef {SpatialGrid<T>} Cells */

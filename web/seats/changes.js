@@ -2,13 +2,13 @@
 // What staff have changed since this device first saw a showing, a hold or a booking. The first sight is stored, so
 // a change is also reported after a reload.
 
-import { beginning } from "./showings.js";
+import { beginning as formatStart } from "./showings.js";
 
-/** @typedef {{startsAt?: string, venue?: string, seats?: string[], reference?: string}} Sight */
+/** @typedef {{startsAt?: string, venue?: string, seats?: string[], reference?: string}} Snapshot */
 
 export class Changes {
-  /** @type {Map<string, Sight>} */
-  #first = new Map();
+  /** @type {Map<string, Snapshot>} */
+  #firstSeen = new Map();
 
   /** @param {import("../shared/session.js").Session} session */
   constructor(session) {
@@ -24,16 +24,16 @@ export class Changes {
    * @returns {string[]}
    */
   of({ words, tag }, id, showing, booking) {
-    const now = { startsAt: showing.starts_at, venue: showing.venue ?? "", ...booking };
-    const known = this.#first.get(id) ?? this.session.recall(`seen:${id}`) ?? {};
-    const first = { ...now, ...known };
-    if (Object.keys(first).length > Object.keys(known).length) this.session.remember(`seen:${id}`, first);
-    this.#first.set(id, first);
+    const current = { startsAt: showing.starts_at, venue: showing.venue ?? "", ...booking };
+    const stored = this.#firstSeen.get(id) ?? this.session.recall(`seen:${id}`) ?? {};
+    const firstSeen = { ...current, ...stored };
+    if (Object.keys(firstSeen).length > Object.keys(stored).length) this.session.remember(`seen:${id}`, firstSeen);
+    this.#firstSeen.set(id, firstSeen);
     return [
-      first.startsAt !== now.startsAt && words.timeChanged(beginning(tag, { ...showing, starts_at: first.startsAt })),
-      first.venue && first.venue !== now.venue && words.venueChanged(first.venue),
-      booking && String([...first.seats].sort()) !== String([...booking.seats].sort()) && words.seatsChanged,
-      booking && first.reference !== booking.reference && words.newCode,
+      firstSeen.startsAt !== current.startsAt && words.timeChanged(formatStart(tag, { ...showing, starts_at: firstSeen.startsAt })),
+      firstSeen.venue && firstSeen.venue !== current.venue && words.venueChanged(firstSeen.venue),
+      booking && String([...firstSeen.seats].sort()) !== String([...booking.seats].sort()) && words.seatsChanged,
+      booking && firstSeen.reference !== booking.reference && words.newCode,
     ].filter(Boolean);
   }
 }

@@ -43,14 +43,14 @@ export class Fares {
   ofCategory(category) { return priceOf(this.showing.category_prices, category) ?? priceOf(this.plan.category_prices, category); }
 
   /** @param {string} seat */
-  #own(seat) { return priceOf(this.showing.seat_prices, seat) ?? priceOf(this.plan.seat_prices, seat); }
+  #seatPrice(seat) { return priceOf(this.showing.seat_prices, seat) ?? priceOf(this.plan.seat_prices, seat); }
 
   /**
    * The price of the default ticket type.
    * @param {string} seat
    * @param {string} category
    */
-  standard(seat, category) { return this.#own(seat) ?? this.ofCategory(category); }
+  standard(seat, category) { return this.#seatPrice(seat) ?? this.ofCategory(category); }
 
   /**
    * The ticket types that are sold for a seat, the default first.
@@ -59,9 +59,9 @@ export class Fares {
    * @returns {Fare[]}
    */
   offers(seat, category) {
-    return this.types.flatMap(({ name, category_prices: prices }, nth) => {
-      const price = nth === 0 ? this.ofCategory(category) : priceOf(prices, category);
-      return nth === 0 || price ? [{ type: name, price: this.#own(seat) ?? price }] : [];
+    return this.types.flatMap(({ name, category_prices: prices }, index) => {
+      const price = index === 0 ? this.ofCategory(category) : priceOf(prices, category);
+      return index === 0 || price ? [{ type: name, price: this.#seatPrice(seat) ?? price }] : [];
     });
   }
 }

@@ -6,13 +6,13 @@
 /** @typedef {(Seat | undefined)[][]} Grid */
 
 /** How signs are drawn: a digit of base 32 is a row, and its bits are seats. */
-const WIDE = { size: 5, signs: ["ehhhhhhhe", "4c444444e", "eh11248gv", "eh11611he", "26aaiiv22", "vgguh11he", "ehgguhhhe", "v11224488", "ehhhehhhe", "ehhhf11he"] };
-const NARROW = { size: 4, signs: ["699999996", "262222227", "69112488f", "691161196", "135599f11", "f88e11196", "6988e9996", "f11222444", "699969996", "699971196"] };
-const HEIGHT = 9;
+const WIDE_FONT = { size: 5, signs: ["ehhhhhhhe", "4c444444e", "eh11248gv", "eh11611he", "26aaiiv22", "vgguh11he", "ehgguhhhe", "v11224488", "ehhhehhhe", "ehhhf11he"] };
+const NARROW_FONT = { size: 4, signs: ["699999996", "262222227", "69112488f", "691161196", "135599f11", "f88e11196", "6988e9996", "f11222444", "699969996", "699971196"] };
+const GLYPH_HEIGHT = 9;
 /** A figure of larger lights has a free row above it and below. */
-const ROOMY = HEIGHT + 2;
+const PADDED_GLYPH_HEIGHT = GLYPH_HEIGHT + 2;
 /** In large halls a light is a block of so many seats across, at most. */
-const LARGEST = 8;
+const MAX_PIXEL_SIZE = 8;
 
 /**
  * The hall as a grid of lights, each of `size` by `size` seats. One that lacks a seat
@@ -26,8 +26,8 @@ function gridOf(hall, size) {
   /** @type {Seat[][][]} */
   const blocks = [];
   let width = 0;
-  rows.forEach(({ seats }, r) => {
-    const row = Math.floor(r / size);
+  rows.forEach(({ seats }, rowIndex) => {
+    const row = Math.floor(rowIndex / size);
     blocks[row] ??= [];
     for (const seat of seats) {
       const column = Math.floor(Math.round((seat.x - hall.left) / hall.gap) / size);
@@ -42,35 +42,35 @@ function gridOf(hall, size) {
  * Where each sign begins so that all stand between aisles and as evenly as can be.
  * @param {(at: number, width: number) => boolean} fits
  * @param {number[]} widths
- * @param {number} room
+ * @param {number} gridWidth
  * @returns {{cost: number, at: number[]} | null}
  */
-function setOut(fits, widths, room) {
+function layOutGlyphs(fits, widths, gridWidth) {
   const gap = widths.length > 3 ? 1 : 2;
-  const whole = widths.reduce((sum, width) => sum + width + gap, -gap);
-  let from = (room - whole) / 2;
+  const totalWidth = widths.reduce((sum, width) => sum + width + gap, -gap);
+  let from = (gridWidth - totalWidth) / 2;
   const ideal = widths.map((width) => {
-    const at = from;
+    const start = from;
     from += width + gap;
-    return at;
+    return start;
   });
   /** The best places of the signs so far, by where the next may begin.
    * @type {Map<number, {cost: number, at: number[]}>} */
   let best = new Map([[0, { cost: 0, at: [] }]]);
-  widths.forEach((width, sign) => {
+  widths.forEach((width, glyphIndex) => {
     /** @type {typeof best} */
     const next = new Map();
     for (const [start, { cost, at }] of best) {
-      for (let place = start; place + width <= room; place += 1) {
-        if (!fits(place, width)) continue;
-        const found = { cost: cost + (place - ideal[sign]) ** 2, at: [...at, place] };
-        const end = place + width + 1;
-        if (found.cost < (next.get(end)?.cost ?? Infinity)) next.set(end, found);
+      for (let column = start; column + width <= gridWidth; column += 1) {
+        if (!fits(column, width)) continue;
+        const placement = { cost: cost + (column - ideal[glyphIndex]) ** 2, at: [...at, column] };
+        const end = column + width + 1;
+        if (placement.cost < (next.get(end)?.cost ?? Infinity)) next.set(end, placement);
       }
     }
     best = next;
   });
-  return [...best.values()].reduce((/** @type {{cost: number, at: number[]} | null} */ least, one) => (least && least.cost <= one.cost ? least : one), null);
+  return [...best.values()].reduce((/** @type {{cost: number, at: number[]} | null} */ cheapest, placement) => (cheapest && cheapest.cost <= placement.cost ? cheapest : placement), null);
 }
 
 /**
@@ -81,31 +81,34 @@ function setOut(fits, widths, room) {
  * @param {string} text
  * @returns {T[] | null}
  */
-export function figure(hall, text) {
-  const least = hall.rows.length < HEIGHT ? 0 : 1;
-  for (let size = Math.min(Math.max(Math.floor(hall.rows.length / ROOMY), least), LARGEST); size > 0; size -= 1) {
+export function seatsForText(hall, text) {
+  const minSize = hall.rows.length < GLYPH_HEIGHT ? 0 : 1;
+  for (let size = Math.min(Math.max(Math.floor(hall.rows.length / PADDED_GLYPH_HEIGHT), minSize), MAX_PIXEL_SIZE); size > 0; size -= 1) {
     const { lights, width } = gridOf(hall, size);
-    const top = Math.floor((lights.length - HEIGHT) / 2);
-    const fits = (/** @type {number} */ at, /** @type {number} */ across) => {
-      for (let row = top; row < top + HEIGHT; row += 1) {
-        for (let column = at; column < at + across; column += 1) if (!lights[row]?.[column]) return false;
+    const top = Math.floor((lights.length - GLYPH_HEIGHT) / 2);
+    const fits = (/** @type {number} */ start, /** @type {number} */ glyphWidth) => {
+      for (let row = top; row < top + GLYPH_HEIGHT; row += 1) {
+        for (let column = start; column < start + glyphWidth; column += 1) if (!lights[row]?.[column]) return false;
       }
       return true;
     };
-    const found = [WIDE, NARROW].flatMap((set) => {
-      const placed = setOut(fits, [...text].map((sign) => (sign === ":" ? 1 : set.size)), width);
-      return placed ? [{ set, ...placed }] : [];
+    const layout = [WIDE_FONT, NARROW_FONT].flatMap((font) => {
+      const placed = layOutGlyphs(fits, [...text].map((character) => (character === ":" ? 1 : font.size)), width);
+      return placed ? [{ set: font, ...placed }] : [];
     }).sort((a, b) => a.cost - b.cost)[0];
-    if (!found) continue;
-    const lit = [...text].flatMap((sign, i) => {
-      const light = (/** @type {number} */ row, /** @type {number} */ column) => lights[top + row][found.at[i] + column] ?? [];
-      if (sign === ":") return [...light(2, 0), ...light(6, 0)];
-      return [...found.set.signs[Number(sign)]].flatMap((digit, row) => {
+    if (!layout) continue;
+    const lit = [...text].flatMap((character, i) => {
+      const light = (/** @type {number} */ row, /** @type {number} */ column) => lights[top + row][layout.at[i] + column] ?? [];
+      if (character === ":") return [...light(2, 0), ...light(6, 0)];
+      return [...layout.set.signs[Number(character)]].flatMap((digit, row) => {
         const bits = parseInt(digit, 32);
-        return Array.from({ length: found.set.size }, (_, column) => ((bits >> (found.set.size - 1 - column)) & 1 ? light(row, column) : [])).flat();
+        return Array.from({ length: layout.set.size }, (_, column) => ((bits >> (layout.set.size - 1 - column)) & 1 ? light(row, column) : [])).flat();
       });
     });
     return /** @type {T[]} */ (lit);
   }
   return null;
 }
+
+/** @deprecated Use `seatsForText`. */
+export const figure = seatsForText;

@@ -2,16 +2,16 @@
 // The hall as lights: a lit seat is free or yours, a dark one is gone. All seats of a
 // section that look alike are one path, so a cheap phone can draw it anew each second.
 
-import { draw } from "./element.js";
-import { figure } from "./figures.js";
+import { draw as svgElement } from "./element.js";
+import { figure as seatsForText } from "./figures.js";
 
 /** How far apart seats stand in the drawing, whatever the plan's units. */
-const PITCH = 25;
-const AROUND = 13;
+const SEAT_PITCH = 25;
+const MARGIN = 13;
 /** How wide the drawing is at least. */
-const LEAST = 14 * PITCH;
+const MIN_WIDTH = 14 * SEAT_PITCH;
 /** The draw gathers its lights in so many steps. */
-const STEPS = 16;
+const ANIMATION_STEPS = 16;
 const STEP_MS = 120;
 
 /**
@@ -24,12 +24,12 @@ export class LiveHall {
   /** @type {Hall | null} */
   #hall = null;
   /** What is shown of it. */
-  #shown = "";
+  #contentKey = "";
   /** @type {Map<number, Element>} */
   #sections = new Map();
   /** @type {(seat: Seat) => string | undefined} */
   #stateOf = () => undefined;
-  #beat = 0;
+  #animationTimer = 0;
 
   /** @param {SVGSVGElement} svg */
   constructor(svg) {
@@ -38,42 +38,42 @@ export class LiveHall {
 
   /**
    * @param {Hall} hall
-   * @param {string} shown
+   * @param {string} contentKey
    */
-  #begin(hall, shown) {
-    if (this.#hall === hall && this.#shown === shown) return false;
-    clearTimeout(this.#beat);
+  #switchContent(hall, contentKey) {
+    if (this.#hall === hall && this.#contentKey === contentKey) return false;
+    clearTimeout(this.#animationTimer);
     if (this.#hall !== hall) {
-      const scale = PITCH / hall.gap;
+      const scale = SEAT_PITCH / hall.gap;
       const [width, height] = [(hall.right - hall.left) * scale, (hall.bottom - hall.top) * scale];
       // A few seats are no larger than those of a hall.
-      const aside = Math.max(LEAST - width, 0) / 2 + AROUND;
-      this.svg.setAttribute("viewBox", [-aside, -AROUND, width + 2 * aside, height + 2 * AROUND].map(Math.round).join(" "));
+      const sideMargin = Math.max(MIN_WIDTH - width, 0) / 2 + MARGIN;
+      this.svg.setAttribute("viewBox", [-sideMargin, -MARGIN, width + 2 * sideMargin, height + 2 * MARGIN].map(Math.round).join(" "));
     }
-    [this.#hall, this.#shown] = [hall, shown];
+    [this.#hall, this.#contentKey] = [hall, contentKey];
     this.#sections.clear();
     return true;
   }
 
   /**
-   * @param {string} look
+   * @param {string} className
    * @param {Seat[]} seats
    */
-  #layer(look, seats) {
+  #layer(className, seats) {
     const { left = 0, top = 0, gap = 1 } = this.#hall ?? {};
-    const scale = PITCH / gap;
-    const place = (/** @type {Seat} */ { x, y }) => `M${Math.round((x - left) * scale)} ${Math.round((y - top) * scale)}h.01`;
-    return draw("path", { class: look, d: seats.map(place).join("") });
+    const scale = SEAT_PITCH / gap;
+    const dotPath = (/** @type {Seat} */ { x, y }) => `M${Math.round((x - left) * scale)} ${Math.round((y - top) * scale)}h.01`;
+    return svgElement("path", { class: className, d: seats.map(dotPath).join("") });
   }
 
   /**
    * @param {Seat[]} lit
-   * @param {string} around
+   * @param {string} otherClass
    */
-  #light(lit, around) {
-    const all = new Set(lit);
-    const others = (this.#hall?.seats ?? []).filter((seat) => !all.has(seat));
-    this.svg.replaceChildren(this.#layer(around, others), ...["halo far", "halo", "lit"].map((look) => this.#layer(look, lit)));
+  #drawLit(lit, otherClass) {
+    const litSet = new Set(lit);
+    const others = (this.#hall?.seats ?? []).filter((seat) => !litSet.has(seat));
+    this.svg.replaceChildren(this.#layer(otherClass, others), ...["halo far", "halo", "lit"].map((className) => this.#layer(className, lit)));
   }
 
   /**
@@ -82,10 +82,10 @@ export class LiveHall {
    * @param {string} text
    */
   figure(hall, text) {
-    const shown = `figure ${text}`;
-    if (this.#hall === hall && this.#shown === shown) return true;
-    const lit = figure(hall, text);
-    if (lit && this.#begin(hall, shown)) this.#light(lit, "unlit");
+    const contentKey = `figure ${text}`;
+    if (this.#hall === hall && this.#contentKey === contentKey) return true;
+    const lit = seatsForText(hall, text);
+    if (lit && this.#switchContent(hall, contentKey)) this.#drawLit(lit, "unlit");
     return Boolean(lit);
   }
 
@@ -96,21 +96,21 @@ export class LiveHall {
    * @param {string} text
    */
   gather(hall, text) {
-    const shown = `drawn ${text}`;
-    if (this.#hall === hall && this.#shown === shown) return true;
-    const lit = figure(hall, text);
-    if (!lit || !this.#begin(hall, shown)) return Boolean(lit);
+    const contentKey = `drawn ${text}`;
+    if (this.#hall === hall && this.#contentKey === contentKey) return true;
+    const lit = seatsForText(hall, text);
+    if (!lit || !this.#switchContent(hall, contentKey)) return Boolean(lit);
     const order = [...lit].sort(() => Math.random() - 0.5);
-    let step = matchMedia("(prefers-reduced-motion: reduce)").matches ? STEPS : 0;
-    const beat = () => {
-      if (step >= STEPS) return this.#light(lit, "cheer");
-      const found = Math.floor((lit.length * step) / STEPS);
-      const lost = hall.seats.filter(() => Math.random() < (lit.length - found) / hall.seats.length);
-      this.#light([...new Set([...order.slice(0, found), ...lost])], "unlit");
+    let step = matchMedia("(prefers-reduced-motion: reduce)").matches ? ANIMATION_STEPS : 0;
+    const nextFrame = () => {
+      if (step >= ANIMATION_STEPS) return this.#drawLit(lit, "cheer");
+      const settledCount = Math.floor((lit.length * step) / ANIMATION_STEPS);
+      const flickering = hall.seats.filter(() => Math.random() < (lit.length - settledCount) / hall.seats.length);
+      this.#drawLit([...new Set([...order.slice(0, settledCount), ...flickering])], "unlit");
       step += 1;
-      this.#beat = window.setTimeout(beat, STEP_MS);
+      this.#animationTimer = window.setTimeout(nextFrame, STEP_MS);
     };
-    beat();
+    nextFrame();
     return true;
   }
 
@@ -121,8 +121,8 @@ export class LiveHall {
    */
   seats(hall, stateOf) {
     this.#stateOf = stateOf;
-    if (!this.#begin(hall, "seats")) return;
-    for (const section of hall.sections) this.#sections.set(section.at, draw("g", {}));
+    if (!this.#switchContent(hall, "seats")) return;
+    for (const section of hall.sections) this.#sections.set(section.at, svgElement("g", {}));
     this.svg.replaceChildren(...this.#sections.values());
     hall.sections.forEach((section) => this.#drawSection(section));
   }
@@ -132,35 +132,35 @@ export class LiveHall {
    * @param {Seat[]} seats
    */
   changed(seats) {
-    if (this.#shown !== "seats") return;
+    if (this.#contentKey !== "seats") return;
     new Set(seats.map((seat) => this.#hall?.sectionOf.get(seat))).forEach((section) => section && this.#drawSection(section));
   }
 
   /** @param {{at: number, seats: Seat[]}} section */
   #drawSection({ at, seats }) {
     /** @type {Map<string, Seat[]>} */
-    const looks = new Map();
+    const seatsByClass = new Map();
     for (const seat of seats) {
       const state = this.#stateOf(seat);
-      const look = state === "free" ? `free tone-${this.#hall?.categories[seat.category].tone}` : state === "held" ? "paying" : "gone";
-      const alike = looks.get(look);
-      if (alike) alike.push(seat);
-      else looks.set(look, [seat]);
+      const className = state === "free" ? `free tone-${this.#hall?.categories[seat.category].tone}` : state === "held" ? "paying" : "gone";
+      const group = seatsByClass.get(className);
+      if (group) group.push(seat);
+      else seatsByClass.set(className, [seat]);
     }
-    this.#sections.get(at)?.replaceChildren(...[...looks].map(([look, alike]) => this.#layer(look, alike)));
+    this.#sections.get(at)?.replaceChildren(...[...seatsByClass].map(([className, group]) => this.#layer(className, group)));
   }
 
   /**
    * Shows where one's own seats are.
    * @param {Hall} hall
-   * @param {Seat[]} own
+   * @param {Seat[]} ownSeats
    */
-  own(hall, own) {
-    if (!this.#begin(hall, `own ${own.map(({ id }) => id).join(" ")}`)) return;
-    const mine = new Set(own);
+  own(hall, ownSeats) {
+    if (!this.#switchContent(hall, `own ${ownSeats.map(({ id }) => id).join(" ")}`)) return;
+    const ownSet = new Set(ownSeats);
     this.svg.replaceChildren(
-      this.#layer("gone", hall.seats.filter((seat) => !mine.has(seat))),
-      ...["halo far", "halo", "mine"].map((look) => this.#layer(look, own)),
+      this.#layer("gone", hall.seats.filter((seat) => !ownSet.has(seat))),
+      ...["halo far", "halo", "mine"].map((className) => this.#layer(className, ownSeats)),
     );
   }
 }

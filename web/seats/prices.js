@@ -1,11 +1,11 @@
 // The filter by price: what costs something else steps back in the map, and the best
 // seats are looked for among those that stay.
 
-import { element, fill } from "./element.js";
+import { element, fill as renderIfChanged } from "./element.js";
 import { categoryName } from "./seat-names.js";
 import { money } from "../shared/money.js";
 
-export class Prices {
+export class PriceFilter {
   /** The category that is looked at; null: all. */
   category = null;
 
@@ -22,25 +22,28 @@ export class Prices {
 
   render({ words, tag, hall }) {
     if (this.hall !== hall) Object.assign(this, { hall, category: null });
-    const prices = hall.used.map((at) => hall.categories[at].price);
+    const prices = hall.used.map((categoryIndex) => hall.categories[categoryIndex].price);
     this.box.hidden = prices.length < 2 && !prices[0];
-    const choice = (value, text, name, tone) => element(
+    const radioOption = (value, text, name, tone) => element(
       "label", { class: tone ? `tone-${tone}` : "" },
       element("input", { type: "radio", name: "price", value, "aria-label": name }),
       element("span", { textContent: text }),
     );
-    fill(this.box, [tag, hall.name, prices], () => (prices.length < 2 ? [
+    renderIfChanged(this.box, [tag, hall.name, prices], () => (prices.length < 2 ? [
       element("p", { textContent: `${words.price} ${prices[0] ? money(tag, prices[0]) : ""}` }),
     ] : [
       element("legend", { class: "unseen", textContent: words.price }),
-      choice("", words.allPrices, words.allPrices),
-      ...hall.used.map((at) => {
-        const { price, tone } = hall.categories[at];
-        const name = categoryName(words, hall, at);
-        return choice(String(at), price ? money(tag, price) : name, [name, price && money(tag, price)].filter(Boolean).join(", "), tone);
+      radioOption("", words.allPrices, words.allPrices),
+      ...hall.used.map((categoryIndex) => {
+        const { price, tone } = hall.categories[categoryIndex];
+        const name = categoryName(words, hall, categoryIndex);
+        return radioOption(String(categoryIndex), price ? money(tag, price) : name, [name, price && money(tag, price)].filter(Boolean).join(", "), tone);
       }),
     ]));
     const chosen = [...this.box.querySelectorAll("input")].find(({ value }) => value === String(this.category ?? ""));
     if (chosen) chosen.checked = true;
   }
 }
+
+/** @deprecated Use `PriceFilter`. */
+export const Prices = PriceFilter;

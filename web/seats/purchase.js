@@ -6,9 +6,9 @@ import { element } from "./element.js";
 import { Fares } from "./fares.js";
 import { seatOfPlace } from "./hall.js";
 import { categoryName, seatList } from "./seat-names.js";
-import { period } from "./showings.js";
+import { period as formatPeriod } from "./showings.js";
 import { money } from "../shared/money.js";
-import { called, number } from "../shared/words.js";
+import { called as titleInLanguage, number } from "../shared/words.js";
 
 /**
  * @typedef {import("./fares.js").Money} Money
@@ -31,7 +31,7 @@ export const cost = (tag, seats) => total(seats).map((sum) => money(tag, sum)).j
  * @param {string} name
  * @returns {string}
  */
-export const typeName = (tag, fares, name) => called(tag, { title: name, titles: fares.types.find((type) => type.name === name)?.titles });
+export const typeName = (tag, fares, name) => titleInLanguage(tag, { title: name, titles: fares.types.find((type) => type.name === name)?.titles });
 
 /**
  * The menu of a seat's ticket types.
@@ -49,8 +49,8 @@ export const typeMenu = ({ words, tag }, { seat, fares, offers, type }, onType) 
 );
 
 /** @param {[string, string | Node, object?][]} facts */
-export const rows = (facts) => element("dl", { class: "rows" }, ...facts.map(([term, value, more = {}]) => element(
-  "div", {}, element("dt", { textContent: term }), element("dd", more, value),
+export const definitionList = (facts) => element("dl", { class: "rows" }, ...facts.map(([term, value, attributes = {}]) => element(
+  "div", {}, element("dt", { textContent: term }), element("dd", attributes, value),
 )));
 
 /** @param {string[]} texts */
@@ -59,7 +59,7 @@ export const warnings = (texts) => texts.map((text) => element("p", { class: "wa
 export class Purchase {
   /**
    * @param {Language} language
-   * @param {{showing: string, places: Place[]}} kept A hold or a booking.
+   * @param {{showing: string, places: Place[]}} holdOrBooking A hold or a booking.
    * @param {import("./auditorium.js").Auditorium} auditorium
    */
   constructor({ words, tag }, { showing, places }, auditorium) {
@@ -78,12 +78,12 @@ export class Purchase {
   get whereAndWhen() {
     const { words, tag, showing, hall } = this;
     if (!showing) return [];
-    const title = called(tag, showing);
+    const title = titleInLanguage(tag, showing);
     const facts = [
       [words.where, title],
       [words.venue, [showing.venue, showing.region].filter(Boolean).join(", ")],
       [words.hall, hall && !title.includes(hall.name) && !showing.title.includes(hall.name) ? hall.name : ""],
-      [words.when, period(tag, showing)],
+      [words.when, formatPeriod(tag, showing)],
     ];
     return /** @type {[string, string][]} */ (facts.filter(([, value]) => value));
   }
@@ -100,15 +100,18 @@ export class Purchase {
         return [seatList(tag, [seat]), [type && typeName(tag, fares, type), price && money(tag, price)].filter(Boolean).join(" ")];
       });
     }
-    const alike = new Map();
+    const seatsByPrice = new Map();
     for (const seat of seats.filter(({ price }) => price)) {
       const key = [seat.place.category, seat.price.amount, seat.price.currency].join();
-      alike.set(key, [...(alike.get(key) ?? []), seat]);
+      seatsByPrice.set(key, [...(seatsByPrice.get(key) ?? []), seat]);
     }
-    return [...alike.values()].map((same) => {
-      const [{ category, price }] = same;
-      const each = `${number(tag, same.length)} × ${money(tag, price)}`;
-      return [[category !== undefined && categoryName(words, hall, category), each].filter(Boolean).join(", "), cost(tag, same) ?? ""];
+    return [...seatsByPrice.values()].map((group) => {
+      const [{ category, price }] = group;
+      const countAndPrice = `${number(tag, group.length)} × ${money(tag, price)}`;
+      return [[category !== undefined && categoryName(words, hall, category), countAndPrice].filter(Boolean).join(", "), cost(tag, group) ?? ""];
     });
   }
 }
+
+/** @deprecated Use `definitionList`. */
+export const rows = definitionList;

@@ -2,11 +2,11 @@
 // Copies of the visitor's tickets on this device, shown while the server cannot be reached and listed at `/`. This
 // module is loaded only once there is a booking.
 
-import { element, fill } from "./element.js";
-import { stub } from "./ticket-panel.js";
+import { element, fill as renderIfChanged } from "./element.js";
+import { stub as ticketCard } from "./ticket-panel.js";
 import { LANGUAGES } from "../shared/language.js";
 import { ticketCode } from "../shared/onward.js";
-import { localMoment } from "../shared/words.js";
+import { localMoment as formatLocalDateTime } from "../shared/words.js";
 
 /**
  * @typedef {import("./ticket-panel.js").Ticket} Ticket
@@ -14,14 +14,14 @@ import { localMoment } from "../shared/words.js";
  * @typedef {Ticket & Titled & {opening: string, savedAt: number}} SavedTicket
  */
 
-const WORKER = "/web/seats/ticket-worker.js";
-const IMPORTS = ["seats/saved-tickets.js", ...Object.keys(LANGUAGES).map((tag) => `languages/${tag}.js`)];
+const WORKER_URL = "/web/seats/ticket-worker.js";
+const LAZY_IMPORTS = ["seats/saved-tickets.js", ...Object.keys(LANGUAGES).map((tag) => `languages/${tag}.js`)];
 
 async function storePage() {
   try {
-    const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("ticket-worker", { createScriptURL: () => WORKER });
-    await navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER, { scope: "/openings/" });
-    (await navigator.serviceWorker.ready).active?.postMessage({ path: location.pathname, imports: IMPORTS });
+    const policy = Reflect.get(globalThis, "trustedTypes")?.createPolicy("ticket-worker", { createScriptURL: () => WORKER_URL });
+    await navigator.serviceWorker.register(policy?.createScriptURL("") ?? WORKER_URL, { scope: "/openings/" });
+    (await navigator.serviceWorker.ready).active?.postMessage({ path: location.pathname, imports: LAZY_IMPORTS });
   } catch {
     // There are no workers over plain HTTP or with site data blocked. "Save the ticket" still works.
   }
@@ -29,7 +29,7 @@ async function storePage() {
 
 export class SavedTickets {
   /** The tickets of the last `update`. */
-  #current = "[]";
+  #lastTicketsJson = "[]";
   #isPageStored = false;
   /** The copies that stand in for tickets which the server has not confirmed on this visit.
    * @type {SavedTicket[]} */
@@ -52,12 +52,12 @@ export class SavedTickets {
    */
   update({ title, titles }, tickets, isGone) {
     const current = JSON.stringify(tickets);
-    if (current === this.#current && !this.shown.some(isGone)) return;
-    this.#current = current;
-    const stays = (/** @type {Ticket} */ copy) => !isGone(copy) && !tickets.some(({ id, link }) => (link ? link === copy.link : !copy.link && id === copy.id));
+    if (current === this.#lastTicketsJson && !this.shown.some(isGone)) return;
+    this.#lastTicketsJson = current;
+    const isStillNeeded = (/** @type {Ticket} */ copy) => !isGone(copy) && !tickets.some(({ id, link }) => (link ? link === copy.link : !copy.link && id === copy.id));
     const { opening } = this.session;
-    this.shown = this.shown.filter(stays);
-    this.session.remember("tickets", [...this.#all.filter(stays), ...tickets.map((ticket) => ({ ...ticket, opening, title, titles, savedAt: this.session.now() }))]);
+    this.shown = this.shown.filter(isStillNeeded);
+    this.session.remember("tickets", [...this.#all.filter(isStillNeeded), ...tickets.map((ticket) => ({ ...ticket, opening, title, titles, savedAt: this.session.now() }))]);
     if (this.#isPageStored || tickets.length === 0) return;
     this.#isPageStored = true;
     void storePage();
@@ -67,9 +67,9 @@ export class SavedTickets {
   render({ words, tag }) {
     const area = /** @type {HTMLElement} */ (document.getElementById("saved"));
     area.hidden = this.shown.length === 0;
-    fill(area, [tag, this.shown.map(({ id }) => id)], () => this.shown.map((ticket) => {
-      const copy = stub(words, { ...ticket, id: `saved-${ticket.id}` });
-      copy.firstElementChild?.after(element("p", { class: "warning changed", role: "status", textContent: words.savedCopy(localMoment(tag, ticket.savedAt)) }));
+    renderIfChanged(area, [tag, this.shown.map(({ id }) => id)], () => this.shown.map((ticket) => {
+      const copy = ticketCard(words, { ...ticket, id: `saved-${ticket.id}` });
+      copy.firstElementChild?.after(element("p", { class: "warning changed", role: "status", textContent: words.savedCopy(formatLocalDateTime(tag, ticket.savedAt)) }));
       return copy;
     }));
   }

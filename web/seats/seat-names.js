@@ -29,6 +29,6 @@ export function seatList(language, seats) {
 export const rowName = (words, zone, row) => (row.label ? [zone, row.label].filter(Boolean).join(", ") : words.row(zone, row.name));
 
 /** A category's name; one that an editor made up is only counted. */
-export function categoryName(words, { categories }, at) {
-  return categories[at].title || (categories.length > 1 ? words.category(at + 1) : "");
+export function categoryName(words, { categories }, index) {
+  return categories[index].title || (categories.length > 1 ? words.category(index + 1) : "");
 }

@@ -1,14 +1,14 @@
 // @ts-check
 // A large hall as its sections, with their names, prices and seats left. The brighter a section, the more is left.
 
-import { draw, fill } from "./element.js";
+import { draw as svgElement, fill as renderIfChanged } from "./element.js";
 import { extentOf } from "./hall.js";
 import { categoryName } from "./seat-names.js";
 import { money } from "../shared/money.js";
 import { number } from "../shared/words.js";
 
 /** How much of a section is left, as its light. */
-const LIGHTS = ["few", "some", "many"];
+const AVAILABILITY_CLASSES = ["few", "some", "many"];
 /** Sizes in screen pixels. The font's matches `.section-label` in seats.css. */
 const [FONT_PX, LINE_PX] = [11, 13];
 /** The overview scrolls rather than making a typical section narrower than this, unless that has only a few seats. */
@@ -27,21 +27,21 @@ const overlap = (a, b) => Math.abs(a.x - b.x) * 2 < a.width + b.width && Math.ab
  * @param {{area: Area, lines: string[]}[]} sections In pixels, with the most important line first.
  * @returns {string[][]}
  */
-export function fitted(sections) {
+export function fitLabels(sections) {
   /** @type {(Area | null)[]} */
-  const taken = sections.map(() => null);
-  const shown = sections.map(() => /** @type {string[]} */ ([]));
-  for (const nth of [0, 1, 2]) {
-    sections.forEach(({ area, lines }, at) => {
-      if (!lines[nth] || shown[at].length < nth) return;
-      const wanted = lines.slice(0, nth + 1);
-      const label = { ...area, width: Math.max(...wanted.map(widthOf)), height: wanted.length * LINE_PX };
-      if (nth > 0 && (widthOf(lines[nth]) > area.width || label.height > area.height)) return;
-      if (taken.some((other, index) => other && index !== at && overlap(label, other))) return;
-      [taken[at], shown[at]] = [label, wanted];
+  const labelAreas = sections.map(() => null);
+  const fittedLines = sections.map(() => /** @type {string[]} */ ([]));
+  for (const lineIndex of [0, 1, 2]) {
+    sections.forEach(({ area, lines }, sectionIndex) => {
+      if (!lines[lineIndex] || fittedLines[sectionIndex].length < lineIndex) return;
+      const candidateLines = lines.slice(0, lineIndex + 1);
+      const label = { ...area, width: Math.max(...candidateLines.map(widthOf)), height: candidateLines.length * LINE_PX };
+      if (lineIndex > 0 && (widthOf(lines[lineIndex]) > area.width || label.height > area.height)) return;
+      if (labelAreas.some((other, index) => other && index !== sectionIndex && overlap(label, other))) return;
+      [labelAreas[sectionIndex], fittedLines[sectionIndex]] = [label, candidateLines];
     });
   }
-  return shown;
+  return fittedLines;
 }
 
 export class SectionMap {
@@ -58,19 +58,19 @@ export class SectionMap {
     this.hall = hall;
     const { left, right, top, bottom, gap, rowGap } = hall;
     const [width, height] = [right - left + 2 * gap, bottom - top + 2 * rowGap];
-    this.svg = draw("svg", { class: "sections", role: "group", viewBox: [left - gap, top - rowGap, width, height].join(" ") });
+    this.svg = svgElement("svg", { class: "sections", role: "group", viewBox: [left - gap, top - rowGap, width, height].join(" ") });
     this.sections = hall.sections.map((/** @type {any} */ section) => {
       const rows = new Map(section.seats.map((/** @type {any} */ seat) => [seat.row, []]));
       section.seats.forEach((/** @type {any} */ seat) => rows.get(seat.row).push(`${seat.x} ${seat.y}`));
       const d = [...rows.values()].map((places) => `M${places.join("L")}h.01`).join("");
       // A dark edge sets it apart from the one beside it.
-      const floor = [["edge", 1.7], ["floor", 1.15]].map(([look, wide]) => draw("path", { class: look, d, "stroke-width": Math.max(gap, rowGap) * Number(wide) }));
+      const shapes = [["edge", 1.7], ["floor", 1.15]].map(([className, widthFactor]) => svgElement("path", { class: className, d, "stroke-width": Math.max(gap, rowGap) * Number(widthFactor) }));
       const extent = extentOf(section.seats);
       const area = {
         x: (extent.left + extent.right) / 2, y: (extent.top + extent.bottom) / 2,
         width: extent.right - extent.left + gap, height: extent.bottom - extent.top + rowGap,
       };
-      const button = draw("g", { role: "button" }, ...floor);
+      const button = svgElement("g", { role: "button" }, ...shapes);
       const open = () => button.getAttribute("aria-disabled") !== "true" && onOpen(section);
       button.addEventListener("click", open);
       button.addEventListener("keydown", (event) => {
@@ -80,22 +80,22 @@ export class SectionMap {
         open();
       });
       this.svg.append(button);
-      return { section, button, area, label: draw("text", { "aria-hidden": "true" }), lines: [] };
+      return { section, button, area, label: svgElement("text", { "aria-hidden": "true" }), lines: [] };
     });
     // After all floors, which would otherwise cover their neighbours' labels.
     this.svg.append(...this.sections.map((/** @type {any} */ { label }) => label));
     box.replaceChildren(this.svg);
     const widths = this.sections.map((/** @type {any} */ { area }) => area.width).sort((/** @type {number} */ a, /** @type {number} */ b) => a - b);
-    const least = Math.min(SECTION_PX / widths[Math.floor(widths.length / 2)], SEAT_PX / gap);
+    const minScale = Math.min(SECTION_PX / widths[Math.floor(widths.length / 2)], SEAT_PX / gap);
     this.sizes = new ResizeObserver(() => {
       const isFirst = this.#scale === 0;
-      this.#scale = Math.max(Math.min(box.clientWidth / width, box.clientHeight / height), least);
+      this.#scale = Math.max(Math.min(box.clientWidth / width, box.clientHeight / height), minScale);
       const { style } = /** @type {SVGElement} */ (this.svg);
-      Object.assign(style, { minWidth: `${width * least}px`, minHeight: `${height * least}px` });
+      Object.assign(style, { minWidth: `${width * minScale}px`, minHeight: `${height * minScale}px` });
       // Texts are as large in every hall.
       style.setProperty("--pixel", `${1 / this.#scale}px`);
       if (isFirst) box.scrollTo((box.scrollWidth - box.clientWidth) / 2, 0);
-      this.#label();
+      this.#renderLabels();
     });
     this.sizes.observe(box);
   }
@@ -107,36 +107,39 @@ export class SectionMap {
 
   /**
    * Says what is left of some sections.
-   * @param {{words: any, tag: string, only: number | null, isFree: (seat: any) => boolean, changed?: Set<any>}} now
+   * @param {{words: any, tag: string, only: number | null, isFree: (seat: any) => boolean, changed?: Set<any>}} state
    */
   render({ words, tag, only, isFree, changed }) {
     this.svg.setAttribute("aria-label", words.sections);
-    for (const drawn of this.sections) {
-      const { section, button, label } = drawn;
+    for (const entry of this.sections) {
+      const { section, button, label } = entry;
       if (changed && !changed.has(section)) continue;
       const free = section.seats.filter(isFree).length;
       const cost = this.hall.categories[section.category].price;
-      const light = free === 0 ? "none" : LIGHTS[Math.min(Math.floor((free / section.seats.length) * 4), 2)];
-      const isOther = only !== null && only !== section.category;
-      button.setAttribute("class", `section ${light}${isOther ? " other" : ""}`);
+      const availabilityClass = free === 0 ? "none" : AVAILABILITY_CLASSES[Math.min(Math.floor((free / section.seats.length) * 4), 2)];
+      const isFilteredOut = only !== null && only !== section.category;
+      button.setAttribute("class", `section ${availabilityClass}${isFilteredOut ? " other" : ""}`);
       button.setAttribute("tabindex", free > 0 ? "0" : "-1");
       button.setAttribute("aria-disabled", String(free === 0));
-      const says = free > 0 ? words.left(number(tag, free)) : words.soldOut;
-      button.setAttribute("aria-label", words.section(section.zone, categoryName(words, this.hall, section.category), cost && money(tag, cost), says));
-      label.setAttribute("class", `section-label${isOther ? " other" : ""}`);
+      const availabilityText = free > 0 ? words.left(number(tag, free)) : words.soldOut;
+      button.setAttribute("aria-label", words.section(section.zone, categoryName(words, this.hall, section.category), cost && money(tag, cost), availabilityText));
+      label.setAttribute("class", `section-label${isFilteredOut ? " other" : ""}`);
       const name = (this.hall.manyZones && section.zone) || categoryName(words, this.hall, section.category);
-      drawn.lines = (free > 0 ? [name, cost && money(tag, cost), says] : [name, "✕"]).filter(Boolean);
+      entry.lines = (free > 0 ? [name, cost && money(tag, cost), availabilityText] : [name, "✕"]).filter(Boolean);
     }
-    this.#label();
+    this.#renderLabels();
   }
 
-  #label() {
+  #renderLabels() {
     const scale = this.#scale;
     if (scale === 0) return;
     const inPixels = (/** @type {Area} */ { x, y, width, height }) => ({ x: x * scale, y: y * scale, width: width * scale, height: height * scale });
-    fitted(this.sections.map((/** @type {any} */ { area, lines }) => ({ area: inPixels(area), lines }))).forEach((lines, at) => {
-      const { label, area: { x, y } } = this.sections[at];
-      fill(label, [lines, scale], () => lines.map((line, nth) => draw("tspan", { x, y: y + ((nth - (lines.length - 1) / 2) * LINE_PX) / scale }, line)));
+    fitLabels(this.sections.map((/** @type {any} */ { area, lines }) => ({ area: inPixels(area), lines }))).forEach((lines, index) => {
+      const { label, area: { x, y } } = this.sections[index];
+      renderIfChanged(label, [lines, scale], () => lines.map((line, lineIndex) => svgElement("tspan", { x, y: y + ((lineIndex - (lines.length - 1) / 2) * LINE_PX) / scale }, line)));
     });
   }
 }
+
+/** @deprecated Use `fitLabels`. */
+export const fitted = fitLabels;

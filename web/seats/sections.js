@@ -2,10 +2,10 @@
 // A hall's sections: the seats of one category that stand together, between aisles.
 // Large halls are shown as these before their seats are.
 
-import { Cells } from "./cells.js";
+import { Cells as SpatialGrid } from "./cells.js";
 
 /** Seats that are farther apart than this many times the usual are in two sections. */
-const TOGETHER = 1.4;
+const MAX_GAP_RATIO = 1.4;
 
 /**
  * @typedef {{x: number, y: number, category: number, row: {zone: string, seats: Seat[]}}} Seat
@@ -14,35 +14,35 @@ const TOGETHER = 1.4;
 
 /**
  * @param {Seat[]} seats
- * @param {{gap: number, rowGap: number}} usual How far apart seats and rows stand
+ * @param {{gap: number, rowGap: number}} spacing How far apart seats and rows stand
  * @returns {Section[]}
  */
 export function sectionsOf(seats, { gap, rowGap }) {
-  const [across, down] = [gap * TOGETHER, rowGap * TOGETHER];
-  /** @type {Cells<{x: number, y: number, at: number}>} */
-  const cells = new Cells(Math.max(across, down));
+  const [maxDx, maxDy] = [gap * MAX_GAP_RATIO, rowGap * MAX_GAP_RATIO];
+  /** @type {SpatialGrid<{x: number, y: number, at: number}>} */
+  const cells = new SpatialGrid(Math.max(maxDx, maxDy));
   /** Each seat's leader: an earlier seat of its section, or itself. */
-  const leaders = seats.map((_, at) => at);
-  const leaderOf = (/** @type {number} */ at) => {
-    let leader = at;
-    while (leaders[leader] !== leader) leader = leaders[leader] = leaders[leaders[leader]];
-    return leader;
+  const parents = seats.map((_, index) => index);
+  const findRoot = (/** @type {number} */ index) => {
+    let root = index;
+    while (parents[root] !== root) root = parents[root] = parents[parents[root]];
+    return root;
   };
-  seats.forEach((seat, at) => {
+  seats.forEach((seat, index) => {
     for (const { at: other } of cells.near(seat)) {
       const { x, y, category, row } = seats[other];
-      const isBeside = Math.abs(x - seat.x) <= across && Math.abs(y - seat.y) <= down;
-      if (isBeside && category === seat.category && row.zone === seat.row.zone) leaders[leaderOf(at)] = leaderOf(other);
+      const isAdjacent = Math.abs(x - seat.x) <= maxDx && Math.abs(y - seat.y) <= maxDy;
+      if (isAdjacent && category === seat.category && row.zone === seat.row.zone) parents[findRoot(index)] = findRoot(other);
     }
-    cells.add({ x: seat.x, y: seat.y, at });
+    cells.add({ x: seat.x, y: seat.y, at: index });
   });
   /** @type {Map<number, Section>} */
   const sections = new Map();
-  seats.forEach((seat, at) => {
-    const leader = leaderOf(at);
-    const section = sections.get(leader) ?? { at: sections.size, category: seat.category, zone: seat.row.zone, seats: [] };
+  seats.forEach((seat, index) => {
+    const root = findRoot(index);
+    const section = sections.get(root) ?? { at: sections.size, category: seat.category, zone: seat.row.zone, seats: [] };
     section.seats.push(seat);
-    sections.set(leader, section);
+    sections.set(root, section);
   });
   return [...sections.values()];
 }

@@ -6,57 +6,57 @@
 const TICKET_CACHE = "usher-tickets";
 /** At a crowded door, a connection that is slower than this is as good as none. */
 const NETWORK_TIMEOUT_MS = 4_000;
-const MOST_PAGES = 50;
-const FILE = /^\/web\/v-\w+\//;
-let storing = Promise.resolve();
+const MAX_PAGES = 50;
+const VERSIONED_FILE = /^\/web\/v-\w+\//;
+let storeQueue = Promise.resolve();
 
 /** @param {string} url */
 const pathOf = (url) => new URL(url, location.origin).pathname.replace(/\/$/, "");
 /** @param {string} url */
-const stored = (url) => caches.match(pathOf(url), { cacheName: TICKET_CACHE, ignoreVary: true }).catch(() => undefined);
+const fromCache = (url) => caches.match(pathOf(url), { cacheName: TICKET_CACHE, ignoreVary: true }).catch(() => undefined);
 
 /** @param {Request} request */
-async function page(request) {
-  const copy = await stored(request.url);
+async function networkFirst(request) {
+  const copy = await fromCache(request.url);
   if (!copy) return fetch(request);
-  const late = new Promise((done) => setTimeout(done, NETWORK_TIMEOUT_MS, copy));
-  return Promise.race([fetch(request).then((response) => (response.status >= 500 ? copy : response), () => copy), late]);
+  const timeout = new Promise((resolve) => setTimeout(resolve, NETWORK_TIMEOUT_MS, copy));
+  return Promise.race([fetch(request).then((response) => (response.status >= 500 ? copy : response), () => copy), timeout]);
 }
 
 addEventListener("fetch", (/** @type {any} */ event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);
   if (request.method !== "GET" || origin !== location.origin) return;
-  if (request.mode === "navigate") event.respondWith(page(request));
-  else if (FILE.test(pathname)) event.respondWith(stored(request.url).then((copy) => copy ?? fetch(request)));
+  if (request.mode === "navigate") event.respondWith(networkFirst(request));
+  else if (VERSIONED_FILE.test(pathname)) event.respondWith(fromCache(request.url).then((copy) => copy ?? fetch(request)));
 });
 
 /**
  * Stores the current release, and only then drops the previous one.
- * @param {{path: string, imports: string[]}} wanted `imports` are the files that the page loads on demand.
+ * @param {{path: string, imports: string[]}} message `imports` are the files that the page loads on demand.
  */
 async function store({ path, imports }) {
   const [cache, response] = await Promise.all([caches.open(TICKET_CACHE), fetch(path)]);
   if (!response.ok) return;
-  const linked = [...(await response.clone().text()).matchAll(/(?:src|href)="([^"]+)"/g)].map(([, name]) => name).filter((name) => FILE.test(name));
-  const files = new Set([...linked, ...imports.map((name) => `${linked[0].match(FILE)}${name}`)]);
-  const before = (await cache.keys()).map(({ url }) => pathOf(url));
-  await Promise.all([...files].filter((name) => !before.includes(name)).map(async (name) => {
+  const linked = [...(await response.clone().text()).matchAll(/(?:src|href)="([^"]+)"/g)].map(([, name]) => name).filter((name) => VERSIONED_FILE.test(name));
+  const files = new Set([...linked, ...imports.map((name) => `${linked[0].match(VERSIONED_FILE)}${name}`)]);
+  const cachedPaths = (await cache.keys()).map(({ url }) => pathOf(url));
+  await Promise.all([...files].filter((name) => !cachedPaths.includes(name)).map(async (name) => {
     const file = await fetch(name);
     // During a rolling release, another release may answer.
     if (!file.ok || !file.headers.get("cache-control")?.includes("immutable")) throw new Error(`${name} is not available`);
     await cache.put(name, file);
   }));
   // All openings have the same page.
-  const pages = [...before.filter((name) => !FILE.test(name) && name !== pathOf(path)), pathOf(path)].slice(-MOST_PAGES);
+  const pages = [...cachedPaths.filter((name) => !VERSIONED_FILE.test(name) && name !== pathOf(path)), pathOf(path)].slice(-MAX_PAGES);
   for (const name of pages) await cache.put(name, response.clone());
-  await Promise.all(before.filter((name) => !files.has(name) && !pages.includes(name)).map((name) => cache.delete(name, { ignoreVary: true })));
+  await Promise.all(cachedPaths.filter((name) => !files.has(name) && !pages.includes(name)).map((name) => cache.delete(name, { ignoreVary: true })));
 }
 
 addEventListener("message", (/** @type {any} */ event) => {
   // After a failure the previous copy stays, and the next visit tries again.
-  storing = storing.then(() => store(event.data)).catch(() => {});
-  event.waitUntil(storing);
+  storeQueue = storeQueue.then(() => store(event.data)).catch(() => {});
+  event.waitUntil(storeQueue);
 });
 
 addEventListener("install", () => Reflect.get(globalThis, "skipWaiting")());

@@ -6,28 +6,28 @@
 // One tab has the stream, and tells the others. Which one is settled by a lock:
 // when it closes, the next one takes the stream over.
 
-const KINDS = ["status", "seats", "beat", "reset"];
+const EVENT_TYPES = ["status", "seats", "beat", "reset"];
 /** The service says something at least every twenty seconds. A tab that tells
  * nothing for so long is asleep, as phones do it to what is not looked at. */
-const SILENT_MS = 60_000;
+const SILENCE_TIMEOUT_MS = 60_000;
 
 /**
  * What comes from `url`; like an `EventSource`.
  * @param {string} url
- * @returns {EventSource | SharedSource}
+ * @returns {EventSource | SharedEventSource}
  */
-export function eventsOf(url) {
+export function openEventSource(url) {
   // Browsers have locks only where the connection is safe.
   const mayShare = Boolean(navigator.locks) && typeof BroadcastChannel !== "undefined";
-  return mayShare ? new SharedSource(url) : new EventSource(url);
+  return mayShare ? new SharedEventSource(url) : new EventSource(url);
 }
 
-class SharedSource extends EventTarget {
+class SharedEventSource extends EventTarget {
   /** @type {EventSource | null} */
   #source = null;
-  #closing = new AbortController();
+  #closeController = new AbortController();
   /** When a stream was heard of last, of one's own or of another tab's. */
-  #heardAt = 0;
+  #lastEventAt = 0;
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
 
@@ -37,22 +37,22 @@ class SharedSource extends EventTarget {
     this.url = url;
     this.name = `usher:${url}`;
     this.channel = new BroadcastChannel(this.name);
-    this.channel.addEventListener("message", ({ data: { kind, data } }) => this.#tell(kind, data));
-    this.#take({});
+    this.channel.addEventListener("message", ({ data: { kind, data } }) => this.#dispatch(kind, data));
+    this.#requestLock({});
     this.#timer = setInterval(() => {
       // Whoever has the stream is asleep: it is taken from them.
-      if (!this.#source && Date.now() - this.#heardAt > SILENT_MS) this.#take({ steal: true });
-    }, SILENT_MS);
+      if (!this.#source && Date.now() - this.#lastEventAt > SILENCE_TIMEOUT_MS) this.#requestLock({ steal: true });
+    }, SILENCE_TIMEOUT_MS);
   }
 
   get readyState() {
-    if (this.#closing.signal.aborted) return EventSource.CLOSED;
+    if (this.#closeController.signal.aborted) return EventSource.CLOSED;
     if (this.#source) return this.#source.readyState;
-    return Date.now() - this.#heardAt < SILENT_MS ? EventSource.OPEN : EventSource.CONNECTING;
+    return Date.now() - this.#lastEventAt < SILENCE_TIMEOUT_MS ? EventSource.OPEN : EventSource.CONNECTING;
   }
 
   close() {
-    this.#closing.abort();
+    this.#closeController.abort();
     clearInterval(this.#timer);
     this.#source?.close();
     this.channel.close();
@@ -60,35 +60,35 @@ class SharedSource extends EventTarget {
 
   /**
    * Has the stream as soon as no other tab has it.
-   * @param {{steal?: boolean}} how
+   * @param {{steal?: boolean}} options
    */
-  #take(how) {
-    const signal = this.#closing.signal;
-    const closed = new Promise((done) => signal.addEventListener("abort", done, { once: true }));
-    const lead = () => {
+  #requestLock(options) {
+    const signal = this.#closeController.signal;
+    const closed = new Promise((resolve) => signal.addEventListener("abort", resolve, { once: true }));
+    const holdStream = () => {
       if (signal.aborted) return undefined;
       this.#open();
       return closed;
     };
     // A lock cannot be stolen and waited for at once.
-    const asked = how.steal ? how : { signal };
-    navigator.locks.request(this.name, asked, lead).catch((/** @type {DOMException} */ refusal) => {
+    const lockOptions = options.steal ? options : { signal };
+    navigator.locks.request(this.name, lockOptions, holdStream).catch((/** @type {DOMException} */ error) => {
       // A browser that blocks site data refuses every lock: this tab has a stream of its own.
-      if (refusal.name !== "AbortError") return void lead();
+      if (error.name !== "AbortError") return void holdStream();
       // Closed before its turn came, or taken by a tab that is awake.
       this.#source?.close();
       this.#source = null;
-      if (!signal.aborted) this.#take({});
+      if (!signal.aborted) this.#requestLock({});
     });
   }
 
   #open() {
     const source = new EventSource(this.url);
     this.#source = source;
-    for (const kind of KINDS) {
+    for (const kind of EVENT_TYPES) {
       source.addEventListener(kind, ({ data }) => {
-        this.#tell(kind, data);
-        if (!this.#closing.signal.aborted) this.channel.postMessage({ kind, data });
+        this.#dispatch(kind, data);
+        if (!this.#closeController.signal.aborted) this.channel.postMessage({ kind, data });
       });
     }
     source.addEventListener("error", () => this.dispatchEvent(new Event("error")));
@@ -98,8 +98,11 @@ class SharedSource extends EventTarget {
    * @param {string} kind
    * @param {string} data
    */
-  #tell(kind, data) {
-    this.#heardAt = Date.now();
+  #dispatch(kind, data) {
+    this.#lastEventAt = Date.now();
     this.dispatchEvent(new MessageEvent(kind, { data }));
   }
 }
+
+/** @deprecated Use `openEventSource`. */
+export const eventsOf = openEventSource;

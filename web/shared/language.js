@@ -5,26 +5,26 @@
 /** The languages of the visitors' pages, by their own names.
  * @type {Record<string, string>} */
 export const LANGUAGES = { ko: "한국어", en: "English", ja: "日本語", zh: "中文", de: "Deutsch", es: "Español" };
-const STORED = "usher:language";
+const STORAGE_KEY = "usher:language";
 
 /** The language that was chosen, or the browser's, of those that there are.
- * @param {string[]} known */
-function wanted(known) {
-  let chosen = null;
+ * @param {string[]} supported */
+function preferredLanguage(supported) {
+  let saved = null;
   try {
-    chosen = localStorage.getItem(STORED);
+    saved = localStorage.getItem(STORAGE_KEY);
   } catch {
     // Not kept, then.
   }
-  const asked = new URLSearchParams(location.search).get("lang");
-  const candidates = [asked, chosen, ...navigator.languages.map((tag) => tag.slice(0, 2))];
-  return candidates.find((tag) => tag !== null && known.includes(tag)) ?? "en";
+  const fromQuery = new URLSearchParams(location.search).get("lang");
+  const candidates = [fromQuery, saved, ...navigator.languages.map((tag) => tag.slice(0, 2))];
+  return candidates.find((tag) => tag !== null && supported.includes(tag)) ?? "en";
 }
 
 /** @param {string} tag */
-function choose(tag) {
+function saveLanguage(tag) {
   try {
-    localStorage.setItem(STORED, tag);
+    localStorage.setItem(STORAGE_KEY, tag);
   } catch {
     // Asked again next time.
   }
@@ -33,44 +33,44 @@ function choose(tag) {
 /**
  * Fills a page's menu of languages; `changed` gets the tag and all that is said in it,
  * at once and when another one is chosen.
- * @param {(tag: string, said: any) => void} changed
+ * @param {(tag: string, messages: any) => void} onChange
  */
-export async function languageMenu(changed) {
+export async function languageMenu(onChange) {
   const menu = /** @type {HTMLSelectElement} */ (document.getElementById("language"));
-  const show = async () => {
+  const applyLanguage = async () => {
     const tag = menu.value;
-    const { default: said } = await import(`../languages/${tag}.js`);
+    const { default: messages } = await import(`../languages/${tag}.js`);
     if (tag !== menu.value) return;
     document.documentElement.lang = tag;
-    changed(tag, said);
+    onChange(tag, messages);
   };
   menu.replaceChildren(...Object.entries(LANGUAGES).map(([tag, name]) => {
     const option = new Option(name, tag);
     option.lang = tag;
     return option;
   }));
-  menu.value = wanted(Object.keys(LANGUAGES));
+  menu.value = preferredLanguage(Object.keys(LANGUAGES));
   menu.addEventListener("change", () => {
-    choose(menu.value);
-    show();
+    saveLanguage(menu.value);
+    applyLanguage();
   });
-  await show();
+  await applyLanguage();
 }
 
 /**
  * Wires the language buttons of a page that has few; `changed` gets the tag.
- * @param {(tag: string) => void} changed
+ * @param {(tag: string) => void} onChange
  */
-export function languageButtons(changed) {
+export function languageButtons(onChange) {
   const buttons = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-language]"));
-  const show = (/** @type {string} */ tag) => {
+  const applyLanguage = (/** @type {string} */ tag) => {
     document.documentElement.lang = tag;
     buttons.forEach((button) => button.setAttribute("aria-pressed", String(button.dataset.language === tag)));
-    changed(tag);
+    onChange(tag);
   };
   buttons.forEach((button) => button.addEventListener("click", () => {
-    choose(button.dataset.language ?? "en");
-    show(button.dataset.language ?? "en");
+    saveLanguage(button.dataset.language ?? "en");
+    applyLanguage(button.dataset.language ?? "en");
   }));
-  show(wanted([...buttons].map((button) => button.dataset.language ?? "")));
+  applyLanguage(preferredLanguage([...buttons].map((button) => button.dataset.language ?? "")));
 }

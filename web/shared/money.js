@@ -4,12 +4,12 @@
 /** The currencies whose amounts have not two digits behind the point, by ISO
  * 4217. Browsers have a habit of their own for some, by which a price would be a
  * hundred times too high. */
-const NONE = "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF".split(" ");
-const THREE = "BHD IQD JOD KWD LYD OMR TND".split(" ");
-const FOUR = "CLF UYW".split(" ");
+const ZERO_DECIMAL_CURRENCIES = "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF".split(" ");
+const THREE_DECIMAL_CURRENCIES = "BHD IQD JOD KWD LYD OMR TND".split(" ");
+const FOUR_DECIMAL_CURRENCIES = "CLF UYW".split(" ");
 
 /** @param {string} currency */
-export const digitsOf = (currency) => (NONE.includes(currency) ? 0 : THREE.includes(currency) ? 3 : FOUR.includes(currency) ? 4 : 2);
+export const minorUnitDigits = (currency) => (ZERO_DECIMAL_CURRENCIES.includes(currency) ? 0 : THREE_DECIMAL_CURRENCIES.includes(currency) ? 3 : FOUR_DECIMAL_CURRENCIES.includes(currency) ? 4 : 2);
 
 /**
  * @param {string} language
@@ -18,12 +18,15 @@ export const digitsOf = (currency) => (NONE.includes(currency) ? 0 : THREE.inclu
  */
 export function money(language, { amount, currency }) {
   if (language === "ko" && currency === "KRW") return `${new Intl.NumberFormat("ko").format(amount)}원`;
-  const digits = digitsOf(currency);
-  const format = (/** @type {number | undefined} */ shown) => new Intl.NumberFormat(language, {
-    style: "currency", currency, minimumFractionDigits: shown, maximumFractionDigits: shown,
+  const digits = minorUnitDigits(currency);
+  const format = (/** @type {number | undefined} */ fractionDigits) => new Intl.NumberFormat(language, {
+    style: "currency", currency, minimumFractionDigits: fractionDigits, maximumFractionDigits: fractionDigits,
   });
   // People leave out what is never paid.
-  const usual = format(undefined).resolvedOptions().maximumFractionDigits ?? digits;
-  const shown = amount % 10 ** digits === 0 ? Math.min(usual, digits) : digits;
-  return format(shown).format(amount / 10 ** digits);
+  const customaryDigits = format(undefined).resolvedOptions().maximumFractionDigits ?? digits;
+  const fractionDigits = amount % 10 ** digits === 0 ? Math.min(customaryDigits, digits) : digits;
+  return format(fractionDigits).format(amount / 10 ** digits);
 }
+
+/** @deprecated Use `minorUnitDigits`. */
+export const digitsOf = minorUnitDigits;

@@ -9,7 +9,7 @@
  * @param {Record<string, string | number | undefined>} values
  * @returns {string | null}
  */
-export function onward(name, values = {}) {
+export function organiserUrl(name, values = {}) {
   const meta = /** @type {HTMLMetaElement | null} */ (document.querySelector(`meta[name="usher-${name}-url"]`));
   if (!meta?.content) return null;
   return meta.content.replaceAll(/\{(\w+)\}/g, (_, key) => encodeURIComponent(values[key] ?? ""));
@@ -18,11 +18,11 @@ export function onward(name, values = {}) {
 /**
  * Leaves for `address` with the visitor's pass, in the fragment, which browsers
  * send nowhere.
- * @param {string} address
+ * @param {string} url
  * @param {string} pass
  */
-export function goOn(address, pass) {
-  location.assign(`${address}#pass=${pass}`);
+export function redirectWithPass(url, pass) {
+  location.assign(`${url}#pass=${pass}`);
 }
 
 /**
@@ -30,10 +30,10 @@ export function goOn(address, pass) {
  * `#payment=`; taken out of the address, so that a reload does not tell it again.
  * @returns {string | null}
  */
-export function takePayment() {
-  const ended = new URLSearchParams(location.hash.slice(1)).get("payment");
-  if (ended) history.replaceState(history.state, "", `${location.pathname}${location.search}`);
-  return ended;
+export function takePaymentResult() {
+  const result = new URLSearchParams(location.hash.slice(1)).get("payment");
+  if (result) history.replaceState(history.state, "", `${location.pathname}${location.search}`);
+  return result;
 }
 
 /**
@@ -42,3 +42,10 @@ export function takePayment() {
  * @returns {string | null}
  */
 export const ticketCode = () => new URLSearchParams(location.hash.slice(1)).get("ticket");
+
+/** @deprecated Use `organiserUrl`. */
+export const onward = organiserUrl;
+/** @deprecated Use `redirectWithPass`. */
+export const goOn = redirectWithPass;
+/** @deprecated Use `takePaymentResult`. */
+export const takePayment = takePaymentResult;

@@ -12,13 +12,13 @@ const ATTEMPTS = 5;
 async function exchange(pass) {
   for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
     try {
-      const answer = await fetch(location.href, { method: "POST", headers: { authorization: `Bearer ${pass}` } });
-      if (answer.ok) return (await answer.json()).url;
-      if (answer.status < 500) return null;
+      const response = await fetch(location.href, { method: "POST", headers: { authorization: `Bearer ${pass}` } });
+      if (response.ok) return (await response.json()).url;
+      if (response.status < 500) return null;
     } catch {
       // A network error is retried like a server error.
     }
-    await new Promise((done) => setTimeout(done, attempt * 1_000));
+    await new Promise((resolve) => setTimeout(resolve, attempt * 1_000));
   }
   return null;
 }

@@ -3,17 +3,17 @@
 // site without a click.
 
 /** Scenes in which a visitor without a ticket can join. */
-const JOINABLE = ["before", "open", "sold-out"];
-const OVER = ["done", "left", "spent"];
+const JOINABLE_SCENES = ["before", "open", "sold-out"];
+const FINISHED_TICKET_SCENES = ["done", "left", "spent"];
 /** Scenes of an opening that may have been replaced by a successor. */
-const ENDED = ["draining", "closed"];
+const ENDED_OPENING_SCENES = ["draining", "closed"];
 
 export class Gate {
   #opening;
   #origin;
   #query = new URLSearchParams(location.search);
   /** Each automatic step is taken once, so a refusal ends in a button instead of a loop. */
-  #taken = new Set();
+  #stepsTaken = new Set();
 
   /**
    * The gate that uses `opening` or an opening that it succeeds; null if there is none.
@@ -39,32 +39,32 @@ export class Gate {
    * @returns {"join" | "again" | "enter" | "askGate" | null}
    */
   next(scene, state) {
-    const once = (/** @type {string} */ step) => !this.#taken.has(step) && Boolean(this.#taken.add(step));
-    const hasEnded = ENDED.includes(state ?? "");
-    if (ENDED.includes(scene) || (OVER.includes(scene) && hasEnded)) {
+    const once = (/** @type {string} */ step) => !this.#stepsTaken.has(step) && Boolean(this.#stepsTaken.add(step));
+    const hasEnded = ENDED_OPENING_SCENES.includes(state ?? "");
+    if (ENDED_OPENING_SCENES.includes(scene) || (FINISHED_TICKET_SCENES.includes(scene) && hasEnded)) {
       // Visitors who have just left, or missed their turn, read about that first.
-      const stays = this.#query.has("over") || (OVER.includes(scene) && this.#taken.has("join"));
-      return !stays && once("askGate") ? "askGate" : null;
+      const staysOnPage = this.#query.has("over") || (FINISHED_TICKET_SCENES.includes(scene) && this.#stepsTaken.has("join"));
+      return !staysOnPage && once("askGate") ? "askGate" : null;
     }
     // Only visitors who asked for the site are queued without a click.
-    const wantsIn = this.#query.has("return");
-    if (JOINABLE.includes(scene) && wantsIn && once("join")) return "join";
-    if (OVER.includes(scene)) return wantsIn && once("join") ? "again" : null;
-    if (scene !== "loading" && !JOINABLE.includes(scene)) this.#taken.add("join");
+    const hasReturnPath = this.#query.has("return");
+    if (JOINABLE_SCENES.includes(scene) && hasReturnPath && once("join")) return "join";
+    if (FINISHED_TICKET_SCENES.includes(scene)) return hasReturnPath && once("join") ? "again" : null;
+    if (scene !== "loading" && !JOINABLE_SCENES.includes(scene)) this.#stepsTaken.add("join");
     // A hidden tab calls its visitor instead: their visit would end unused.
     const mayEnter = (scene === "turn" || scene === "inside") && document.visibilityState === "visible";
-    if (scene === "away") this.#taken.delete("enter");
+    if (scene === "away") this.#stepsTaken.delete("enter");
     return mayEnter && once("enter") ? "enter" : null;
   }
 
-  get #target() {
+  get #returnPath() {
     const target = this.#query.get("return") ?? "";
     return target.startsWith("/") ? target : "/";
   }
 
   /** Lets the gate find the opening that takes joins now. It checks the return path. */
   askAgain() {
-    location.replace(`${this.#origin}/.usher/queue?${new URLSearchParams({ return: this.#target })}${location.hash}`);
+    location.replace(`${this.#origin}/.usher/queue?${new URLSearchParams({ return: this.#returnPath })}${location.hash}`);
   }
 
   /**
@@ -72,7 +72,7 @@ export class Gate {
    * @param {string} pass
    */
   enter(pass) {
-    const query = new URLSearchParams({ opening: this.#opening, return: this.#target });
+    const query = new URLSearchParams({ opening: this.#opening, return: this.#returnPath });
     const fragment = new URLSearchParams({ pass, anchor: location.hash.slice(1) });
     location.replace(`${this.#origin}/.usher/enter?${query}#${fragment}`);
   }

@@ -1,16 +1,16 @@
 // The hall in the middle of the page: a countdown or the visitor's number in lights,
 // what is left while people wait, and in the end their own seats.
 
-import { say } from "../seats/element.js";
+import { say as setText } from "../seats/element.js";
 import { LiveHall } from "../seats/live-hall.js";
 import { seatList } from "../seats/seat-names.js";
 import { ShowingPicker } from "../seats/showing-picker.js";
-import { beginning, period } from "../seats/showings.js";
-import { called, countdown, number } from "../shared/words.js";
+import { beginning as formatStart, period as formatPeriod } from "../seats/showings.js";
+import { called as titleInLanguage, countdown, number } from "../shared/words.js";
 
 const $ = (id) => document.getElementById(id);
 /** Scenes that have nothing to do with seats any more, or not yet. */
-const WITHOUT = [
+const SCENES_WITHOUT_HALL = [
   "loading", "missing", "moved", "called-off", "left", "spent", "draining", "inside-elsewhere", "claim-needed", "claim-refused",
   "not-in-group", "source-limit", "source-blocked", "deferred", "removed",
 ];
@@ -26,18 +26,18 @@ export class HallView {
    * whether the hall shows the screen's figure itself. */
   render({ shown, view, own, tag, words }) {
     const { auditorium, auditorium: { hall } } = this;
-    const isAlone = view === "mine" || shown.name === "done";
-    const alone = isAlone && own ? auditorium.knownHall(own.showing) : null;
-    const isThere = view === "map" || (isAlone ? Boolean(alone) : Boolean(hall) && !WITHOUT.includes(shown.name));
-    $("hall").hidden = !isThere;
-    $("hall").classList.toggle("own", Boolean(alone));
-    const isOff = !isAlone && auditorium.isOff;
+    const showsOwnSeats = view === "mine" || shown.name === "done";
+    const ownHall = showsOwnSeats && own ? auditorium.knownHall(own.showing) : null;
+    const isVisible = view === "map" || (showsOwnSeats ? Boolean(ownHall) : Boolean(hall) && !SCENES_WITHOUT_HALL.includes(shown.name));
+    $("hall").hidden = !isVisible;
+    $("hall").classList.toggle("own", Boolean(ownHall));
+    const isOff = !showsOwnSeats && auditorium.isOff;
     for (const id of ["lights", "caption"]) $(id).toggleAttribute("hidden", view === "map" || isOff);
-    this.#showing({ tag, words, hidden: isAlone || !isThere });
-    if (!isThere || view === "map" || isOff) return false;
-    if (alone) {
-      const seats = alone.seatsOf(own.seats);
-      this.lights.own(alone, seats);
+    this.#renderShowing({ tag, words, hidden: showsOwnSeats || !isVisible });
+    if (!isVisible || view === "map" || isOff) return false;
+    if (ownHall) {
+      const seats = ownHall.seatsOf(own.seats);
+      this.lights.own(ownHall, seats);
       this.#caption(this.#title(own.showing, tag), seatList(tag, seats));
       return false;
     }
@@ -56,32 +56,32 @@ export class HallView {
   }
 
   #title(showing, tag) {
-    const shown = this.auditorium.showingOf(showing);
-    return shown ? `${called(tag, shown)}, ${beginning(tag, shown)}` : "";
+    const details = this.auditorium.showingOf(showing);
+    return details ? `${titleInLanguage(tag, details)}, ${formatStart(tag, details)}` : "";
   }
 
   #caption(text, aside) {
-    say($("hall-title"), text);
-    say($("hall-aside"), aside);
+    setText($("hall-title"), text);
+    setText($("hall-aside"), aside);
   }
 
   /** Which showing is looked at, and what has happened to it. */
-  #showing({ tag, words, hidden }) {
+  #renderShowing({ tag, words, hidden }) {
     const { auditorium, auditorium: { showings, hall } } = this;
-    const shown = hidden ? null : auditorium.showingOf(auditorium.showing);
-    $("showing").hidden = !shown;
+    const details = hidden ? null : auditorium.showingOf(auditorium.showing);
+    $("showing").hidden = !details;
     this.picker.render({ words, tag });
-    if (!shown) return void say($("showing-notice"), null);
+    if (!details) return void setText($("showing-notice"), null);
     $("showing").disabled = showings.length < 2;
-    const title = called(tag, shown);
-    const unnamed = [!hall?.name.includes(shown.venue) && shown.venue, hall?.name].filter((name) => name && !title.includes(name) && !shown.title.includes(name));
-    say($("showing-label"), showings.length < 2 ? words.showing : words.changeShowing);
-    say($("showing-when"), period(tag, shown));
-    say($("showing-where"), [title, ...unnamed].join(" · "));
-    const news = auditorium.isOff
-      ? [shown.cancelled ? words.showingCancelled : words.saleOver, showings.some((other) => !auditorium.isOver(other)) && words.chooseOther]
-      : this.changes.of({ words, tag }, `showing:${shown.showing}`, shown);
-    say($("showing-notice"), news.filter(Boolean).join(" "));
+    const title = titleInLanguage(tag, details);
+    const extraNames = [!hall?.name.includes(details.venue) && details.venue, hall?.name].filter((name) => name && !title.includes(name) && !details.title.includes(name));
+    setText($("showing-label"), showings.length < 2 ? words.showing : words.changeShowing);
+    setText($("showing-when"), formatPeriod(tag, details));
+    setText($("showing-where"), [title, ...extraNames].join(" · "));
+    const notices = auditorium.isOff
+      ? [details.cancelled ? words.showingCancelled : words.saleOver, showings.some((other) => !auditorium.isOver(other)) && words.chooseOther]
+      : this.changes.of({ words, tag }, `showing:${details.showing}`, details);
+    setText($("showing-notice"), notices.filter(Boolean).join(" "));
   }
 
   /** Some seats have changed. */

@@ -1,9 +1,9 @@
 // @ts-check
 // Sends heartbeats at the interval that the server asks for.
 
-import { Problem, pause, spread } from "../shared/session.js";
+import { Problem, pause, spread as withJitter } from "../shared/session.js";
 
-const AGAIN_MS = 5_000;
+const RETRY_MS = 5_000;
 
 export class Heartbeat {
   #wake = new AbortController();
@@ -23,7 +23,7 @@ export class Heartbeat {
     for (;;) {
       // Before the request, so that a visitor who returns meanwhile gets a fresh answer.
       [this.#wake, this.#dueAt] = [new AbortController(), Infinity];
-      const wait = spread(await this.#send()) * 0.95;
+      const wait = withJitter(await this.#send()) * 0.95;
       this.#dueAt = Date.now() + wait;
       await pause(wait, this.#wake.signal);
     }
@@ -39,7 +39,7 @@ export class Heartbeat {
   /** Returns the milliseconds until the next heartbeat. */
   async #send() {
     const { place } = this;
-    if (!place.ticket || place.isOver) return AGAIN_MS;
+    if (!place.ticket || place.isOver) return RETRY_MS;
     try {
       const { state, next_in_s: nextInS, as_of: asOf } = await this.session.heartbeat();
       await place.noteState(state, asOf);
@@ -50,7 +50,7 @@ export class Heartbeat {
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
       if (problem.status === 410 || problem.status === 404) await place.ask();
-      return Math.max((problem.retryAfterS ?? 0) * 1_000, AGAIN_MS);
+      return Math.max((problem.retryAfterS ?? 0) * 1_000, RETRY_MS);
     }
   }
 }

@@ -4,7 +4,7 @@
 import { digest } from "../shared/digest.js";
 
 /** Visitors this close to the serving number make their requests at once. */
-const FRONT = 2_000;
+const UNDELAYED_NUMBERS = 2_000;
 /** Behind them, 2,000 visitors a second do. */
 const MS_PER_NUMBER = 0.5;
 /** One visitor in a billion has a number that is more standard deviations below the estimate. */
@@ -32,4 +32,4 @@ export async function estimateRank({ seed, cohort_root: root, beacon, count }, t
  * @param {number} number
  * @param {number} servingNumber
  */
-export const backDelayMs = (number, servingNumber) => Math.max(number - servingNumber - FRONT, 0) * MS_PER_NUMBER;
+export const backDelayMs = (number, servingNumber) => Math.max(number - servingNumber - UNDELAYED_NUMBERS, 0) * MS_PER_NUMBER;

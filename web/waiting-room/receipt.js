@@ -4,10 +4,10 @@
 import { Problem, pause } from "../shared/session.js";
 
 /** Not while everybody joins: a receipt can wait. */
-const SPREAD_MS = 60_000;
+const MAX_JITTER_MS = 60_000;
 
 /**
- * @typedef {object} Kept
+ * @typedef {object} StoredReceipt
  * @property {string} ticket
  * @property {string} receipt
  * @property {"checked" | "unchecked" | "broken"} verdict
@@ -23,12 +23,12 @@ const jsonOf = (part) => JSON.parse(new TextDecoder().decode(bytesOf(part)));
  * @param {string} receipt
  * @param {{keys: (JsonWebKey & {kid: string})[]}} published
  * @param {{opening: string, ticket: string}} place
- * @returns {Promise<Kept["verdict"]>}
+ * @returns {Promise<StoredReceipt["verdict"]>}
  */
-export async function checked(receipt, published, place) {
-  const [head, claims, signature] = receipt.split(".");
+export async function verifyReceipt(receipt, published, place) {
+  const [header, claims, signature] = receipt.split(".");
   const { opening, ticket } = jsonOf(claims);
-  const jwk = published.keys.find(({ kid }) => kid === jsonOf(head).kid);
+  const jwk = published.keys.find(({ kid }) => kid === jsonOf(header).kid);
   if (opening !== place.opening || ticket !== place.ticket || !jwk) return "broken";
   let key;
   try {
@@ -37,12 +37,12 @@ export async function checked(receipt, published, place) {
     // Browsers from before 2025 do not know this kind of key.
     return "unchecked";
   }
-  const signed = new TextEncoder().encode(`${head}.${claims}`);
+  const signed = new TextEncoder().encode(`${header}.${claims}`);
   return (await crypto.subtle.verify("Ed25519", key, bytesOf(signature), signed)) ? "checked" : "broken";
 }
 
 export class ReceiptKeeper {
-  #asked = "";
+  #requestedTicket = "";
 
   /** @param {import("../shared/session.js").Session} session */
   constructor(session) {
@@ -50,22 +50,22 @@ export class ReceiptKeeper {
   }
 
   /** The receipt of this device's place, if there is one.
-   * @returns {Kept | null} */
+   * @returns {StoredReceipt | null} */
   get kept() {
-    const kept = this.session.recall("receipt");
-    return kept?.ticket === this.session.ticket ? kept : null;
+    const stored = this.session.recall("receipt");
+    return stored?.ticket === this.session.ticket ? stored : null;
   }
 
   /** Gets a receipt of the number, once there is one.
    * @param {{ticket: string, number: number | null} | null} place */
   async follow(place) {
-    if (!place?.number || this.#asked === place.ticket || this.kept) return;
-    this.#asked = place.ticket;
-    await pause(Math.random() * SPREAD_MS);
+    if (!place?.number || this.#requestedTicket === place.ticket || this.kept) return;
+    this.#requestedTicket = place.ticket;
+    await pause(Math.random() * MAX_JITTER_MS);
     try {
       const { receipt } = await this.session.receipt();
       const published = await this.session.receiptKeys();
-      const verdict = await checked(receipt, published, { opening: this.session.opening, ticket: place.ticket });
+      const verdict = await verifyReceipt(receipt, published, { opening: this.session.opening, ticket: place.ticket });
       this.session.remember("receipt", { ticket: place.ticket, receipt, verdict });
     } catch (problem) {
       // This usher gives none, or is busy: then the next visit of this page asks again.
@@ -73,3 +73,6 @@ export class ReceiptKeeper {
     }
   }
 }
+
+/** @deprecated Use `verifyReceipt`. */
+export const checked = verifyReceipt;

@@ -2,11 +2,11 @@
 // Why the last join was refused, until a later phase may lift that, and the wait for a place behind the draw.
 
 /** Everyone behind one address joins at the same moment otherwise. */
-const SPREAD_MS = 5_000;
+const MAX_JITTER_MS = 5_000;
 /** How far the clocks of two servers may differ. */
 const SKEW_MS = 2_000;
 /** Refusals that depend on the phase. */
-export const BY_PHASE = ["claim-needed", "not-in-group"];
+export const PHASE_REFUSALS = ["claim-needed", "not-in-group"];
 
 /** @typedef {{state: string, server_time: string, rules: {next_phase_at?: string}}} Status */
 
@@ -16,7 +16,7 @@ export class Refusal {
   /** Whether the server has a place behind the draw. */
   mayDefer = false;
   /** The phase that the visitor waits for. @type {string | undefined} */
-  #phaseAt;
+  #nextPhaseAt;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
 
@@ -59,14 +59,17 @@ export class Refusal {
    * @param {Status} status
    */
   follow({ state, server_time: now, rules: { next_phase_at: next } }) {
-    const awaited = this.#phaseAt;
-    this.#phaseAt = next;
+    const awaited = this.#nextPhaseAt;
+    this.#nextPhaseAt = next;
     const hasStarted = awaited && next !== awaited && (!next || Date.parse(awaited) <= Date.parse(now) + SKEW_MS);
-    if (hasStarted && BY_PHASE.includes(this.kind ?? "")) this.clear();
+    if (hasStarted && PHASE_REFUSALS.includes(this.kind ?? "")) this.clear();
     if (state === "scheduled") return;
     if (state === "draining" || state === "closed") return void this.session.forget("deferred");
     // An offer that was not taken before the draw is an ordinary join now.
     if (this.mayDefer) this.clear();
-    if (this.isDeferred) this.#timer ??= setTimeout(this.join, Math.random() * SPREAD_MS);
+    if (this.isDeferred) this.#timer ??= setTimeout(this.join, Math.random() * MAX_JITTER_MS);
   }
 }
+
+/** @deprecated Use `PHASE_REFUSALS`. */
+export const BY_PHASE = PHASE_REFUSALS;

@@ -2,14 +2,14 @@
 // Whether an operator removed the queue ticket, and why. Only its history says so. That is read once, after the
 // ticket has ended, and the result is stored.
 
-import { Problem, pause, spread } from "../shared/session.js";
+import { Problem, pause, spread as withJitter } from "../shared/session.js";
 
 const ATTEMPTS = 5;
 const FIRST_RETRY_MS = 2_000;
 
 export class Removal {
   /** The ticket whose history was requested. */
-  #asked = "";
+  #requestedTicket = "";
   /** Whether the first request is under way. */
   isLoading = false;
 
@@ -34,15 +34,15 @@ export class Removal {
   /** @param {{state: string, as_of?: string}} place */
   async follow({ state, as_of: asOf }) {
     const { ticket = "" } = this.session;
-    if (!["spent", "done"].includes(state) || this.#asked === ticket || this.#stored) return;
-    this.#asked = ticket;
+    if (!["spent", "done"].includes(state) || this.#requestedTicket === ticket || this.#stored) return;
+    this.#requestedTicket = ticket;
     this.isLoading = true;
     for (let attempt = 0; attempt < ATTEMPTS && ticket === this.session.ticket; attempt++) {
       const isAnswered = await this.#read(ticket, asOf);
       this.isLoading = false;
       this.onChange();
       if (isAnswered) return;
-      await pause(spread(FIRST_RETRY_MS * 2 ** attempt));
+      await pause(withJitter(FIRST_RETRY_MS * 2 ** attempt));
     }
   }
 

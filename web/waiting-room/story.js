@@ -6,11 +6,11 @@ import { number } from "../shared/words.js";
 
 /**
  * What an event says of this visitor.
- * @typedef {{number: string | null, of: string, state: string, until: string, seats: string, reference: string, reason: string}} Facts
+ * @typedef {{number: string | null, of: string, state: string, until: string, seats: string, reference: string, reason: string}} EventFacts
  *
  * What the history says in a language: the story of `languages/`. An event without a
  * sentence is not told.
- * @typedef {object} Words
+ * @typedef {object} HistoryMessages
  * @property {string} why
  * @property {string} title
  * @property {string} close
@@ -20,12 +20,12 @@ import { number } from "../shared/words.js";
  * @property {{checked: string, unchecked: string, broken: string}} receipt
  * @property {string} noReceipt
  * @property {string} save
- * @property {Record<string, ((facts: Facts) => string | null) | undefined>} events
+ * @property {Record<string, ((facts: EventFacts) => string | null) | undefined>} events
  */
 
 /**
  * Something that happened, as `GET .../history` tells it.
- * @typedef {object} Happened
+ * @typedef {object} HistoryEvent
  * @property {string} at
  * @property {string} event
  * @property {string} record
@@ -42,46 +42,46 @@ import { number } from "../shared/words.js";
  * @property {number | null} number
  * @property {number | null} drawn
  * @property {number} serving_number
- * @property {Happened[]} events
+ * @property {HistoryEvent[]} events
  */
 
 /**
  * The sentences, each with its time; and what follows for who still waits.
  * @param {History} history
  * @param {string} language
- * @param {Words} words
+ * @param {HistoryMessages} words
  * @param {string} [timeZone] Whose clocks; without it, this device's, whose zone is then named.
- * @param {(showing: string, seats: string[]) => string} [names] What people call some seats; without it, their ids.
+ * @param {(showing: string, seats: string[]) => string} [seatNames] What people call some seats; without it, their ids.
  * @returns {{told: {at: string, says: string, record: string}[], end: string | null}}
  */
-export function story(history, language, words, timeZone, names = (_, seats) => seats.join(", ")) {
+export function describeHistory(history, language, words, timeZone, seatNames = (_, seats) => seats.join(", ")) {
   const time = new Intl.DateTimeFormat(language, timeZone ? { timeStyle: "medium", timeZone } : { hour: "numeric", minute: "2-digit", second: "2-digit", timeZoneName: "short" });
   const day = new Intl.DateTimeFormat(language, { dateStyle: "medium", timeZone });
   // A slow payment's deadline can be days away.
   const deadline = (/** @type {number} */ until, /** @type {number} */ at) => `${day.format(until) === day.format(at) ? "" : `${day.format(until)} `}${time.format(until)}`;
-  const whole = (/** @type {number | undefined} */ value) => number(language, value ?? 0);
-  const told = history.events.flatMap((happened) => {
-    const text = words.events[happened.event]?.({
-      number: happened.number === undefined ? null : whole(happened.number),
-      of: whole(history.drawn ?? 0),
-      state: happened.state ?? "",
-      until: happened.until ? deadline(Date.parse(happened.until), Date.parse(happened.at)) : "",
-      seats: (happened.seats ?? []).map(({ showing, seats }) => names(showing, seats)).join(", "),
-      reference: happened.reference ?? "",
-      reason: happened.reason ?? "",
+  const formatNumber = (/** @type {number | undefined} */ value) => number(language, value ?? 0);
+  const told = history.events.flatMap((entry) => {
+    const text = words.events[entry.event]?.({
+      number: entry.number === undefined ? null : formatNumber(entry.number),
+      of: formatNumber(history.drawn ?? 0),
+      state: entry.state ?? "",
+      until: entry.until ? deadline(Date.parse(entry.until), Date.parse(entry.at)) : "",
+      seats: (entry.seats ?? []).map(({ showing, seats }) => seatNames(showing, seats)).join(", "),
+      reference: entry.reference ?? "",
+      reason: entry.reason ?? "",
     });
     // What an older page does not know, or what says nothing to this visitor.
-    return text ? [{ at: time.format(Date.parse(happened.at)), says: text, record: happened.record }] : [];
+    return text ? [{ at: time.format(Date.parse(entry.at)), says: text, record: entry.record }] : [];
   });
-  const last = history.events.findLast(({ event }) => event in ENDS)?.event ?? "";
-  const waits = history.number !== null && ENDS[last] === "waits" && history.number > history.serving_number;
-  const end = waits ? words.notYet(whole(history.serving_number), whole(history.number ?? 0)) : null;
+  const last = history.events.findLast(({ event }) => event in STATE_AFTER_EVENT)?.event ?? "";
+  const isWaiting = history.number !== null && STATE_AFTER_EVENT[last] === "waits" && history.number > history.serving_number;
+  const end = isWaiting ? words.notYet(formatNumber(history.serving_number), formatNumber(history.number ?? 0)) : null;
   return { told, end };
 }
 
 /** Whether somebody waits after this.
  * @type {Record<string, "waits" | "over">} */
-const ENDS = {
+const STATE_AFTER_EVENT = {
   VisitorJoined: "waits",
   TicketMoved: "waits",
   DrawHeld: "waits",
@@ -98,9 +98,9 @@ const ENDS = {
 };
 
 /** The visitor's history, in a dialog. */
-export class StoryDialog {
+export class HistoryDialog {
   #language = "en";
-  /** @type {Words | null} */
+  /** @type {HistoryMessages | null} */
   #words = null;
 
   /**
@@ -117,7 +117,7 @@ export class StoryDialog {
 
   /**
    * @param {string} language
-   * @param {Words} words
+   * @param {HistoryMessages} words
    */
   render(language, words) {
     [this.#language, this.#words] = [language, words];
@@ -140,8 +140,8 @@ export class StoryDialog {
       const history = await this.session.history();
       const showings = new Set(history.events.flatMap(({ seats = [] }) => seats.map(({ showing }) => showing)));
       const halls = new Map(await Promise.all([...showings].map(async (showing) => /** @type {const} */ ([showing, await this.hallOf(showing)]))));
-      const names = (/** @type {string} */ showing, /** @type {string[]} */ seats) => seatList(this.#language, halls.get(showing)?.seatsOf(seats) ?? []);
-      const { told, end: why } = story(history, this.#language, words, undefined, names);
+      const seatNames = (/** @type {string} */ showing, /** @type {string[]} */ seats) => seatList(this.#language, halls.get(showing)?.seatsOf(seats) ?? []);
+      const { told, end: closingText } = describeHistory(history, this.#language, words, undefined, seatNames);
       list.replaceChildren(...told.map(({ at, says, record }) => {
         const [item, time] = [document.createElement("li"), document.createElement("time")];
         time.textContent = at;
@@ -149,7 +149,7 @@ export class StoryDialog {
         item.append(time, ` ${says}`);
         return item;
       }));
-      end.textContent = why ?? "";
+      end.textContent = closingText ?? "";
     } catch {
       end.textContent = words.unavailable;
     }
@@ -157,14 +157,19 @@ export class StoryDialog {
 
   /**
    * Says whether the receipt is kept, and lets the visitor save it.
-   * @param {Words} words
+   * @param {HistoryMessages} words
    */
   #showReceipt(words) {
-    const kept = this.receipts.kept;
-    const [said, link] = [document.getElementById("receipt"), /** @type {HTMLAnchorElement | null} */ (document.getElementById("receipt-save"))];
-    if (!said || !link) return;
-    said.textContent = kept ? words.receipt[kept.verdict] : words.noReceipt;
-    link.hidden = !kept;
-    if (kept) link.href = `data:text/plain;charset=utf-8,${encodeURIComponent(`${kept.receipt}\n`)}`;
+    const stored = this.receipts.kept;
+    const [statusElement, link] = [document.getElementById("receipt"), /** @type {HTMLAnchorElement | null} */ (document.getElementById("receipt-save"))];
+    if (!statusElement || !link) return;
+    statusElement.textContent = stored ? words.receipt[stored.verdict] : words.noReceipt;
+    link.hidden = !stored;
+    if (stored) link.href = `data:text/plain;charset=utf-8,${encodeURIComponent(`${stored.receipt}\n`)}`;
   }
 }
+
+/** @deprecated Use `describeHistory`. */
+export const story = describeHistory;
+/** @deprecated Use `HistoryDialog`. */
+export const StoryDialog = HistoryDialog;

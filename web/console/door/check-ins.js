@@ -4,83 +4,83 @@
 // door decides by its list, notes whom it let in, and tells usher when it is back.
 
 import { uuid } from "../../shared/digest.js";
-import { entriesFor, seatsIn } from "./arrivals.js";
+import { entriesFor as checkInsFor, seatsIn as checkedInSeats } from "./arrivals.js";
 import { allBookings } from "./door-list.js";
-import { Refused } from "../shell/api-client.js";
+import { Refused as ApiError } from "../shell/api-client.js";
 import { readCode } from "./door-code.js";
-import { discard, keep, kept } from "../shell/storage.js";
-import { kindOf } from "../localization/problems.js";
+import { discard as deleteStored, keep as putStored, kept as listStored } from "../shell/storage.js";
+import { kindOf as problemKind } from "../localization/problems.js";
 
 /**
- * @typedef {import("./arrivals.js").Entry} Entry
+ * @typedef {import("./arrivals.js").CheckIn} CheckIn
  *
- * @typedef {object} Guest A booking
+ * @typedef {object} DoorBooking A booking
  * @property {string} reference
  * @property {string[]} former The references of its replaced codes
  * @property {boolean} cancelled
  * @property {import("../localization/localization.js").Place[]} places
- * @property {Entry[]} entries
+ * @property {CheckIn[]} entries
  * @property {number} [count] Of one that is known only by its code, which has labels and no seat ids
  *
- * @typedef {{code: string} | {reference: string}} Shown
- * @typedef {{id: string, at: string, door: string, seats?: string[], showing: string, shown: Shown, reference: string,
- *   undo?: true, refused?: Outcome}} Note A check-in to upload, or with `undo` to take back
+ * @typedef {{code: string} | {reference: string}} Credential
+ * @typedef {{id: string, at: string, door: string, seats?: string[], showing: string, shown: Credential, reference: string,
+ *   undo?: true, refused?: Outcome}} OfflineCheckIn A check-in to upload, or with `undo` to take back
  * @typedef {"admitted" | "already" | "elsewhere" | "cancelled" | "replaced" | "unknown" | "unlisted" | "invalid" | "undone"} Outcome
- * @typedef {{outcome: Outcome, guest?: Guest, entry?: Entry, showing?: string}} Verdict
+ * @typedef {{outcome: Outcome, guest?: DoorBooking, entry?: CheckIn, showing?: string}} Verdict
  */
 
 /** With a line at the door nobody waits longer. */
-const PATIENCE_MS = 5_000;
-const KEPT_MS = 14 * 86_400_000;
+const REQUEST_TIMEOUT_MS = 5_000;
+const LIST_RETENTION_MS = 14 * 86_400_000;
 /** The shape of a stored list. One of another shape is read anew. */
-const VERSION = 2;
+const LIST_FORMAT_VERSION = 2;
 /** @type {Record<string, Outcome>} */
 const OUTCOMES = {
   "already-in": "already", "other-showing": "elsewhere", "booking-cancelled": "cancelled", "code-replaced": "replaced", "unknown-booking": "unknown",
 };
 
 /** @param {string} reference */
-const plain = (reference) => reference.replace(/[\s-]/g, "").toUpperCase();
-/** @param {unknown} fault */
-const isSilence = (fault) => fault instanceof Refused && (fault.status === 0 || fault.status === 429 || fault.status >= 500);
-/** Whether usher refused the ticket, and not the door's key. @param {unknown} fault @returns {fault is Refused} */
-const isJudgement = (fault) => fault instanceof Refused && [400, 404, 409, 422].includes(fault.status);
-/** @param {Refused} fault */
-const outcomeOf = (fault) => OUTCOMES[kindOf(fault.document)] ?? "invalid";
+const normalizeReference = (reference) => reference.replace(/[\s-]/g, "").toUpperCase();
+/** @param {unknown} error */
+const isUnavailable = (error) => error instanceof ApiError && (error.status === 0 || error.status === 429 || error.status >= 500);
+/** Whether usher refused the ticket, and not the door's key. @param {unknown} error @returns {error is ApiError} */
+const isRejection = (error) => error instanceof ApiError && [400, 404, 409, 422].includes(error.status);
+/** @param {ApiError} error */
+const outcomeOf = (error) => OUTCOMES[problemKind(error.document)] ?? "invalid";
 
-/** @param {Guest} guest */
+/** @param {DoorBooking} guest */
 export const seatsOf = ({ places }) => places.map(({ seat }) => seat);
 
-/** Who booked after the list was read has usher's signature to show. @param {import("./door-code.js").Coded} coded @returns {Guest} */
-const guestOf = ({ reference, seats, count = seats.length }) => ({
+/** Who booked after the list was read has usher's signature to show. @param {import("./door-code.js").CodeClaims} claims @returns {DoorBooking} */
+const bookingFromCode = ({ reference, seats, count = seats.length }) => ({
   reference, former: [], cancelled: false, entries: [], count,
   places: seats.map((seat) => ({ seat, zone: "", row: "", number: "", category: "", price: null })),
 });
 
-/** A guest as usher will know them when it has these notes. @param {Guest} guest @param {Note[]} notes @returns {Guest} */
-function withNotes(guest, notes) {
-  const own = notes.filter(({ reference }) => reference === guest.reference || guest.former.includes(reference));
-  if (own.length === 0) return guest;
-  const told = guest.entries.filter((entry) => !own.some(({ id }) => id === entry.check_in));
-  const noted = own.filter(({ undo }) => !undo).map(({ id, at, door, seats = [] }) => ({ check_in: id, at, door, seats }));
-  return { ...guest, entries: [...told, ...noted] };
+/** A guest as usher will know them when it has these notes. @param {DoorBooking} guest @param {OfflineCheckIn[]} records @returns {DoorBooking} */
+function withOfflineCheckIns(guest, records) {
+  const forBooking = records.filter(({ reference }) => reference === guest.reference || guest.former.includes(reference));
+  if (forBooking.length === 0) return guest;
+  const confirmed = guest.entries.filter((entry) => !forBooking.some(({ id }) => id === entry.check_in));
+  const pending = forBooking.filter(({ undo }) => !undo).map(({ id, at, door, seats = [] }) => ({ check_in: id, at, door, seats }));
+  return { ...guest, entries: [...confirmed, ...pending] };
 }
 
-export class DoorBook {
+export class CheckInRegister {
   /** When the list was read; 0: never. */
   listedAt = 0;
   /** Since when usher does not answer; 0: it does. */
   aloneSince = 0;
   /** For their translated names. @type {import("../prices/fares.js").TicketType[]} */
   types = [];
-  /** As usher told of them, by their plain reference. @type {Map<string, Guest>} */
-  #guests = new Map();
+  /** As usher told of them, by their plain reference. @type {Map<string, DoorBooking>} */
+  #bookings = new Map();
   /** @type {JsonWebKey[]} */
   #keys = [];
   /** Of this door's last command: a list must be at least as new. */
   #asOf = "";
   /** Who was in an answer while the list was being read, which is then older. @type {Set<string>} */
-  #answered = new Set();
+  #updatedDuringRead = new Set();
   #shell;
   #opening;
   #showing;
@@ -92,28 +92,28 @@ export class DoorBook {
     this.#showing = showing;
   }
 
-  get #listName() { return `door/${this.#opening}/${this.#showing}`; }
-  get #notesName() { return `usher-door/${this.#opening}/`; }
+  get #listKey() { return `door/${this.#opening}/${this.#showing}`; }
+  get #offlineKeyPrefix() { return `usher-door/${this.#opening}/`; }
 
   /** Goes on with the list that this browser had. */
   async recall() {
-    for (const list of await kept("door/")) {
-      if (list.version !== VERSION || list.listedAt < this.#shell.now() - KEPT_MS) await discard(list.name);
-      else if (list.name === this.#listName) ({ guests: this.#guests, keys: this.#keys, types: this.types, listedAt: this.listedAt } = list);
+    for (const list of await listStored("door/")) {
+      if (list.version !== LIST_FORMAT_VERSION || list.listedAt < this.#shell.now() - LIST_RETENTION_MS) await deleteStored(list.name);
+      else if (list.name === this.#listKey) ({ guests: this.#bookings, keys: this.#keys, types: this.types, listedAt: this.listedAt } = list);
     }
   }
 
   /** A phone that is full still gives its verdict. */
-  #keep() {
-    const list = { name: this.#listName, version: VERSION, guests: this.#guests, keys: this.#keys, types: this.types, listedAt: this.listedAt };
-    return keep(list.name, list).catch((fault) => reportError(fault));
+  #saveList() {
+    const list = { name: this.#listKey, version: LIST_FORMAT_VERSION, guests: this.#bookings, keys: this.#keys, types: this.types, listedAt: this.listedAt };
+    return putStored(list.name, list).catch((error) => reportError(error));
   }
 
   /** What this browser did alone, at any showing. Each is an item of its own, so that no tab
-   * overwrites another's. @returns {Note[]} */
+   * overwrites another's. @returns {OfflineCheckIn[]} */
   get notes() {
-    const own = Object.entries(localStorage).filter(([name]) => name.startsWith(this.#notesName));
-    return own.map(([, note]) => JSON.parse(note)).sort((a, b) => a.at.localeCompare(b.at));
+    const items = Object.entries(localStorage).filter(([name]) => name.startsWith(this.#offlineKeyPrefix));
+    return items.map(([, record]) => JSON.parse(record)).sort((a, b) => a.at.localeCompare(b.at));
   }
 
   get unsent() { return this.notes.filter(({ refused }) => !refused); }
@@ -121,149 +121,153 @@ export class DoorBook {
   /** With what this browser has not told usher yet. */
   get guests() {
     const { unsent } = this;
-    return [...this.#guests.values()].map((guest) => withNotes(guest, unsent));
+    return [...this.#bookings.values()].map((guest) => withOfflineCheckIns(guest, unsent));
   }
 
-  /** @param {Pick<Note, "id" | "undo">} note */
-  #nameOf({ id, undo }) { return this.#notesName + id + (undo ? "/undo" : ""); }
+  /** @param {Pick<OfflineCheckIn, "id" | "undo">} record */
+  #offlineKey({ id, undo }) { return this.#offlineKeyPrefix + id + (undo ? "/undo" : ""); }
 
-  /** @param {Note} note */
-  #note(note) { localStorage.setItem(this.#nameOf(note), JSON.stringify(note)); }
+  /** @param {OfflineCheckIn} record */
+  #saveOffline(record) { localStorage.setItem(this.#offlineKey(record), JSON.stringify(record)); }
 
-  /** @param {Pick<Note, "id" | "undo">} note */
-  forget(note) { localStorage.removeItem(this.#nameOf(note)); }
+  /** @param {Pick<OfflineCheckIn, "id" | "undo">} record */
+  forget(record) { localStorage.removeItem(this.#offlineKey(record)); }
 
-  /** @param {any} booking as usher lists it, or answers a check-in @returns {Guest} */
-  #learn({ booking, reference, former_references: listed, state, places, check_ins: entries }) {
+  /** @param {any} booking as usher lists it, or answers a check-in @returns {DoorBooking} */
+  #storeBooking({ booking, reference, former_references: formerReferences, state, places, check_ins: entries }) {
     const name = reference ?? booking;
     /** @type {string[]} */
-    const former = listed ?? this.#guests.get(plain(name))?.former ?? [];
+    const former = formerReferences ?? this.#bookings.get(normalizeReference(name))?.former ?? [];
     const guest = { reference: name, former, cancelled: state === "cancelled" || places.length === 0, places, entries };
-    for (const old of former) this.#guests.delete(plain(old));
-    this.#guests.set(plain(name), guest);
+    for (const old of former) this.#bookings.delete(normalizeReference(old));
+    this.#bookings.set(normalizeReference(name), guest);
     return guest;
   }
 
   /** Makes a check-in, or without a `body` undoes it. @param {string} id @param {object} [body] */
-  async #tell(id, body) {
+  async #sendCheckIn(id, body) {
     const url = `/v1/openings/${this.#opening}/check-ins/${id}`;
-    const answer = await this.#shell.desk.request(body ? "PUT" : "DELETE", url, body, { timeoutMs: PATIENCE_MS });
-    this.#asOf = answer.as_of;
-    this.#answered.add(answer.booking);
-    if (answer.showing === this.#showing) this.#learn(answer);
-    return answer;
+    const response = await this.#shell.desk.request(body ? "PUT" : "DELETE", url, body, { timeoutMs: REQUEST_TIMEOUT_MS });
+    this.#asOf = response.as_of;
+    this.#updatedDuringRead.add(response.booking);
+    if (response.showing === this.#showing) this.#storeBooking(response);
+    return response;
   }
 
   /** usher cannot judge a booking of which it lacks notes. @param {string} key */
-  #decidesAlone(key) { return this.aloneSince > 0 || this.unsent.some(({ reference }) => plain(reference) === key); }
+  #mustDecideOffline(key) { return this.aloneSince > 0 || this.unsent.some(({ reference }) => normalizeReference(reference) === key); }
 
-  /** @param {unknown} fault */
-  #goAlone(fault) {
-    if (!isSilence(fault)) throw fault;
+  /** @param {unknown} error */
+  #goOffline(error) {
+    if (!isUnavailable(error)) throw error;
     this.aloneSince ||= this.#shell.now();
   }
 
-  /** @param {Shown} shown @param {string} door @param {string[]} [seats] Otherwise all that are not in yet @returns {Promise<Verdict>} */
-  async check(shown, door, seats) {
+  /** @param {Credential} credential @param {string} door @param {string[]} [seats] Otherwise all that are not in yet @returns {Promise<Verdict>} */
+  async check(credential, door, seats) {
     const [id, showing] = [uuid(), this.#showing];
-    const coded = "code" in shown ? await readCode(shown.code, this.#keys) : null;
-    if ("code" in shown && coded?.opening !== this.#opening) return { outcome: "invalid" };
-    const key = plain("code" in shown ? coded?.reference ?? "" : shown.reference);
+    const claims = "code" in credential ? await readCode(credential.code, this.#keys) : null;
+    if ("code" in credential && claims?.opening !== this.#opening) return { outcome: "invalid" };
+    const key = normalizeReference("code" in credential ? claims?.reference ?? "" : credential.reference);
 
-    if (!this.#decidesAlone(key)) {
+    if (!this.#mustDecideOffline(key)) {
       try {
-        const guest = this.#learn(await this.#tell(id, { ...shown, showing, door, seats }));
-        await this.#keep();
+        const guest = this.#storeBooking(await this.#sendCheckIn(id, { ...credential, showing, door, seats }));
+        await this.#saveList();
         return { outcome: "admitted", guest, entry: guest.entries.find((entry) => entry.check_in === id) };
-      } catch (fault) {
-        if (isJudgement(fault)) {
-          const told = fault.document;
-          return { outcome: outcomeOf(fault), guest: this.#guests.get(key), entry: { at: told.at, door: told.door, seats: [] }, showing: told.showing };
+      } catch (error) {
+        if (isRejection(error)) {
+          const problem = error.document;
+          return { outcome: outcomeOf(error), guest: this.#bookings.get(key), entry: { at: problem.at, door: problem.door, seats: [] }, showing: problem.showing };
         }
-        this.#goAlone(fault);
+        this.#goOffline(error);
       }
     }
 
-    if (coded && coded.showing !== showing) return { outcome: "elsewhere", showing: coded.showing };
-    if ([...this.#guests.values()].some(({ former }) => former.some((old) => plain(old) === key))) return { outcome: "replaced" };
-    const known = this.#guests.get(key) ?? (coded?.signed && guestOf(coded));
-    if (!known) return { outcome: "unlisted" };
-    const guest = withNotes(known, this.unsent);
+    if (claims && claims.showing !== showing) return { outcome: "elsewhere", showing: claims.showing };
+    if ([...this.#bookings.values()].some(({ former }) => former.some((old) => normalizeReference(old) === key))) return { outcome: "replaced" };
+    const storedBooking = this.#bookings.get(key) ?? (claims?.signed && bookingFromCode(claims));
+    if (!storedBooking) return { outcome: "unlisted" };
+    const guest = withOfflineCheckIns(storedBooking, this.unsent);
     if (guest.cancelled) return { outcome: "cancelled", guest };
-    const [wanted, inside] = [seats ?? seatsOf(guest), seatsIn(guest.entries, seatsOf(guest))];
-    const arriving = wanted.filter((seat) => !inside.includes(seat));
-    if (arriving.length === 0) return { outcome: "already", guest, entry: entriesFor(guest.entries, wanted[0])[0] };
+    const [requestedSeats, checkedIn] = [seats ?? seatsOf(guest), checkedInSeats(guest.entries, seatsOf(guest))];
+    const arriving = requestedSeats.filter((seat) => !checkedIn.includes(seat));
+    if (arriving.length === 0) return { outcome: "already", guest, entry: checkInsFor(guest.entries, requestedSeats[0])[0] };
     // A whole booking stays whole if it is moved meanwhile.
     const entry = { at: new Date(this.#shell.now()).toISOString(), door, seats: arriving.length < guest.places.length ? arriving : [] };
     // Under the same id: if only the answer was lost, they count once.
-    this.#note({ ...entry, id, showing, shown, reference: guest.reference });
-    this.#guests.set(key, known);
-    await this.#keep();
-    return { outcome: "admitted", guest: withNotes(known, this.unsent), entry: { ...entry, check_in: id } };
+    this.#saveOffline({ ...entry, id, showing, shown: credential, reference: guest.reference });
+    this.#bookings.set(key, storedBooking);
+    await this.#saveList();
+    return { outcome: "admitted", guest: withOfflineCheckIns(storedBooking, this.unsent), entry: { ...entry, check_in: id } };
   }
 
-  /** Takes a check-in back. @param {Guest} guest @param {string} id */
+  /** Takes a check-in back. @param {DoorBooking} guest @param {string} id */
   async undo({ reference }, id) {
-    if (!this.#decidesAlone(plain(reference))) {
+    if (!this.#mustDecideOffline(normalizeReference(reference))) {
       try {
-        await this.#tell(id);
-        return await this.#keep();
-      } catch (fault) {
-        this.#goAlone(fault);
+        await this.#sendCheckIn(id);
+        return await this.#saveList();
+      } catch (error) {
+        this.#goOffline(error);
       }
     }
     // Also for one that is only noted: usher may have got it, and only its answer was lost.
-    this.#note({ id, undo: true, at: new Date(this.#shell.now()).toISOString(), door: "", showing: this.#showing, shown: { reference }, reference });
+    this.#saveOffline({ id, undo: true, at: new Date(this.#shell.now()).toISOString(), door: "", showing: this.#showing, shown: { reference }, reference });
     this.forget({ id });
   }
 
   /** Tells usher what this door did alone, and learns what the others did. */
   async catchUp() {
     try {
-      for (const note of this.unsent) await this.#deliver(note);
+      for (const record of this.unsent) await this.#upload(record);
       // A long list is read less often: every 20 s with a thousand bookings.
-      const isDue = Math.abs(this.#shell.now() - this.listedAt) >= Math.min(this.#guests.size * 20, 60_000);
-      if (isDue || this.aloneSince) await this.#list();
+      const isDue = Math.abs(this.#shell.now() - this.listedAt) >= Math.min(this.#bookings.size * 20, 60_000);
+      if (isDue || this.aloneSince) await this.#downloadList();
       this.aloneSince = 0;
-    } catch (fault) {
+    } catch (error) {
       // A view that lags keeps nobody from asking usher about a ticket.
-      if (fault instanceof Refused && kindOf(fault.document) === "view-behind") this.aloneSince = 0;
-      else this.#goAlone(fault);
+      if (error instanceof ApiError && problemKind(error.document) === "view-behind") this.aloneSince = 0;
+      else this.#goOffline(error);
     }
   }
 
-  /** usher records what a door did alone even if the ticket was void by then, which the door should know. @param {Note} note */
-  async #deliver(note) {
-    const { id, shown, showing, door, at, seats = [], undo } = note;
+  /** usher records what a door did alone even if the ticket was void by then, which the door should know. @param {OfflineCheckIn} record */
+  async #upload(record) {
+    const { id, shown, showing, door, at, seats = [], undo } = record;
     /** @type {Outcome | undefined} */
     let refused;
     try {
-      const told = await this.#tell(id, undo ? undefined : { ...shown, showing, door, at, seats });
-      if (told.seats.length === 0) refused = "cancelled";
-      else if ((told.reference ?? told.booking) !== note.reference) refused = "replaced";
-      await this.#keep();
-    } catch (fault) {
-      if (!isJudgement(fault)) throw fault;
+      const response = await this.#sendCheckIn(id, undo ? undefined : { ...shown, showing, door, at, seats });
+      if (response.seats.length === 0) refused = "cancelled";
+      else if ((response.reference ?? response.booking) !== record.reference) refused = "replaced";
+      await this.#saveList();
+    } catch (error) {
+      if (!isRejection(error)) throw error;
       // The first attempt named no seats, and was recorded although its answer was lost.
-      if (kindOf(fault.document) !== "id-reused") refused = outcomeOf(fault);
+      if (problemKind(error.document) !== "id-reused") refused = outcomeOf(error);
     }
-    if (refused && !undo) this.#note({ ...note, refused });
-    else this.forget(note);
+    if (refused && !undo) this.#saveOffline({ ...record, refused });
+    else this.forget(record);
   }
 
-  async #list() {
+  async #downloadList() {
     const shell = this.#shell;
-    this.#answered.clear();
+    this.#updatedDuringRead.clear();
     const bookings = await allBookings(shell.desk, this.#opening, { showing: this.#showing, ...(this.#asOf && { after: this.#asOf }) });
-    for (const booking of bookings.filter((listed) => !this.#answered.has(listed.booking))) this.#learn(booking);
+    for (const booking of bookings.filter((row) => !this.#updatedDuringRead.has(row.booking))) this.#storeBooking(booking);
     this.types = await shell.ticketTypes({ showing: this.#showing, places: bookings.flatMap(({ places }) => places) });
     try {
       this.#keys = (await shell.desk.read("/.well-known/usher-receipts.json")).keys;
-    } catch (fault) {
+    } catch (error) {
       // An usher without keys for receipts gives no codes either.
-      if (!isJudgement(fault)) throw fault;
+      if (!isRejection(error)) throw error;
     }
     this.listedAt = shell.now();
-    await this.#keep();
+    await this.#saveList();
   }
 }
+
+/** @deprecated Use `CheckInRegister`. */
+export const DoorBook = CheckInRegister;
+/** @typedef {CheckInRegister} DoorBook */

@@ -6,9 +6,9 @@
 const { compare } = new Intl.Collator("en", { numeric: true });
 
 /** Letters count as a spreadsheet's columns do: A, B, Z, AA. @param {string} name */
-const letters = (name) => (/^[a-z]{1,3}$/i.test(name) ? name.length : 0);
+const letterCount = (name) => (/^[a-z]{1,3}$/i.test(name) ? name.length : 0);
 /** @param {string} a @param {string} b */
-const byName = (a, b) => letters(a) - letters(b) || compare(a, b);
+const byName = (a, b) => letterCount(a) - letterCount(b) || compare(a, b);
 
 /** @param {Position} a @param {Position} b */
 export const byPosition = (a, b) => byName(a.zone, b.zone) || byName(a.row, b.row) || byName(a.number, b.number) || compare(a.seat, b.seat);

@@ -2,26 +2,26 @@
 // The plan that staff work in, by pointer and by arrow keys. Of a stadium it shows all
 // seats small, and large those around the one that was pointed at.
 
-import { LEGIBLE, large, small } from "./hall-drawing.js";
-import { categoryOf, looks } from "./live-seats.js";
+import { LEGIBLE as MAX_DETAILED_SEATS, large as drawDetailed, small as drawOverview } from "./hall-drawing.js";
+import { categoryOf as categoryTitle, looks as seatStateLabels } from "./live-seats.js";
 import { html } from "../widgets/markup.js";
-import { say } from "../localization/localization.js";
+import { say as localize } from "../localization/localization.js";
 import { nearest } from "../../seats/hall.js";
 
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
 /** How many seats to the sides and up and down a part of a large hall reaches. */
-const [ACROSS, DOWN] = [11, 5];
+const [DETAIL_RADIUS_SEATS, DETAIL_RADIUS_ROWS] = [11, 5];
 
 export class HallPlan {
   figure = html("figure", { class: "plan" });
-  #near = html("div", { class: "near" });
-  /** @type {ReturnType<typeof large> | null} */
-  #part = null;
-  /** @type {ReturnType<typeof small> | null} */
-  #whole = null;
+  #detailContainer = html("div", { class: "near" });
+  /** @type {ReturnType<typeof drawDetailed> | null} */
+  #detail = null;
+  /** @type {ReturnType<typeof drawOverview> | null} */
+  #overview = null;
   /** Where the keyboard is. @type {Seat} */
-  #at;
+  #focusedSeat;
   #hall;
   #screen;
 
@@ -32,19 +32,19 @@ export class HallPlan {
   constructor(hall, screen) {
     this.#hall = hall;
     this.#screen = screen;
-    this.#at = hall.seats[0];
-    if (hall.seats.length > LEGIBLE) {
-      const whole = this.#whole = small(hall, screen.look);
-      whole.svg.addEventListener("click", (event) => this.reveal(nearest(hall.seats, whole.pointedAt(event))));
+    this.#focusedSeat = hall.seats[0];
+    if (hall.seats.length > MAX_DETAILED_SEATS) {
+      const overview = this.#overview = drawOverview(hall, screen.look);
+      overview.svg.addEventListener("click", (event) => this.reveal(nearest(hall.seats, overview.pointedAt(event))));
       this.figure.append(html("figcaption", { class: "soft" },
-        say("Point at a part of the hall to see its seats.", "좌석을 보려면 구역을 누르세요.")), whole.svg);
+        localize("Point at a part of the hall to see its seats.", "좌석을 보려면 구역을 누르세요.")), overview.svg);
     }
-    this.figure.append(this.#near);
-    this.#near.addEventListener("click", (event) => {
+    this.figure.append(this.#detailContainer);
+    this.#detailContainer.addEventListener("click", (event) => {
       const seat = this.#seatOf(event);
-      if (seat) screen.pick(this.#at = seat, event.shiftKey);
+      if (seat) screen.pick(this.#focusedSeat = seat, event.shiftKey);
     });
-    this.#near.addEventListener("keydown", (event) => this.#press(event));
+    this.#detailContainer.addEventListener("keydown", (event) => this.#handleKey(event));
   }
 
   /** @param {Event} event @returns {Seat | undefined} */
@@ -53,22 +53,22 @@ export class HallPlan {
   }
 
   /** @param {KeyboardEvent} event */
-  #press(event) {
+  #handleKey(event) {
     const seat = this.#seatOf(event);
-    const picks = event.key === "Enter" || event.key === " ";
-    const next = seat && (picks ? seat : this.#hall.step(seat, event.key));
+    const isSelectKey = event.key === "Enter" || event.key === " ";
+    const next = seat && (isSelectKey ? seat : this.#hall.step(seat, event.key));
     if (!next) return;
     event.preventDefault();
-    if (picks) this.#screen.pick(next, event.shiftKey);
+    if (isSelectKey) this.#screen.pick(next, event.shiftKey);
     else this.reveal(next)?.focus();
   }
 
   /** Brings a seat into sight. @param {Seat} seat */
   reveal(seat) {
-    this.#at = seat;
-    if (!this.#part?.groups.has(seat)) this.#drawAround(seat);
+    this.#focusedSeat = seat;
+    if (!this.#detail?.groups.has(seat)) this.#drawAround(seat);
     this.mark();
-    const group = this.#part?.groups.get(seat);
+    const group = this.#detail?.groups.get(seat);
     group?.scrollIntoView({ block: "nearest", inline: "nearest" });
     return group;
   }
@@ -76,29 +76,29 @@ export class HallPlan {
   /** @param {Seat} seat */
   #drawAround(seat) {
     const { seats, pitch = 1 } = this.#hall;
-    const isNear = (/** @type {Seat} */ { x, y }) => Math.abs(x - seat.x) <= ACROSS * pitch && Math.abs(y - seat.y) <= DOWN * pitch;
-    this.#part = large(this.#hall, this.#screen.look, this.#whole ? seats.filter(isNear).slice(0, LEGIBLE) : seats);
-    this.#near.replaceChildren(this.#part.svg);
+    const isNear = (/** @type {Seat} */ { x, y }) => Math.abs(x - seat.x) <= DETAIL_RADIUS_SEATS * pitch && Math.abs(y - seat.y) <= DETAIL_RADIUS_ROWS * pitch;
+    this.#detail = drawDetailed(this.#hall, this.#screen.look, this.#overview ? seats.filter(isNear).slice(0, MAX_DETAILED_SEATS) : seats);
+    this.#detailContainer.replaceChildren(this.#detail.svg);
     this.show();
   }
 
   /** Seats have changed. */
   show() {
-    const [{ look }, names, part] = [this.#screen, looks(), this.#part];
-    this.#whole?.show((seat) => (part?.groups.has(seat) ? `${look(seat)} within` : look(seat)));
-    part?.show(look);
-    part?.groups.forEach((group, seat) => {
+    const [{ look }, names, detail] = [this.#screen, seatStateLabels(), this.#detail];
+    this.#overview?.show((seat) => (detail?.groups.has(seat) ? `${look(seat)} within` : look(seat)));
+    detail?.show(look);
+    detail?.groups.forEach((group, seat) => {
       group.setAttribute("role", "button");
-      group.setAttribute("aria-label", `${seat.label}, ${categoryOf(this.#hall, seat.category)}, ${names[look(seat)]}`);
+      group.setAttribute("aria-label", `${seat.label}, ${categoryTitle(this.#hall, seat.category)}, ${names[look(seat)]}`);
     });
   }
 
   /** What is chosen has changed. */
   mark() {
-    this.#part?.groups.forEach((group, seat) => {
+    this.#detail?.groups.forEach((group, seat) => {
       const marks = this.#screen.marks(seat);
-      const wanted = { class: marks, tabindex: seat === this.#at ? "0" : "-1", "aria-pressed": String(marks === "open" || marks === "to") };
-      for (const [name, value] of Object.entries(wanted)) {
+      const attributes = { class: marks, tabindex: seat === this.#focusedSeat ? "0" : "-1", "aria-pressed": String(marks === "open" || marks === "to") };
+      for (const [name, value] of Object.entries(attributes)) {
         if (group.getAttribute(name) !== value) group.setAttribute(name, value);
       }
     });

@@ -1,23 +1,23 @@
 // @ts-check
 // A showing's seats as they are now: asked for whole once, and then what changed.
 
-import { Refused } from "../shell/api-client.js";
-import { say } from "../localization/localization.js";
+import { Refused as ApiError } from "../shell/api-client.js";
+import { say as localize } from "../localization/localization.js";
 
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
 /** What a seat can show. @returns {Record<string, string>} */
-export const looks = () => ({
-  free: say("Free", "판매 가능"),
-  held: say("Held", "선택·결제 중"),
-  booked: say("Sold", "판매 완료"),
-  house: say("Kept by the house", "초대석"),
-  blocked: say("Blocked", "판매 중지"),
+export const seatStateLabels = () => ({
+  free: localize("Free", "판매 가능"),
+  held: localize("Held", "선택·결제 중"),
+  booked: localize("Sold", "판매 완료"),
+  house: localize("Kept by the house", "초대석"),
+  blocked: localize("Blocked", "판매 중지"),
 });
 
 /** A name that an editor made up is only counted.
- * @param {import("../../seats/hall.js").Hall} hall @param {number} at @returns {string} */
-export const categoryOf = (hall, at) => hall.categories[at]?.title || say(`Category ${at + 1}`, `등급 ${at + 1}`);
+ * @param {import("../../seats/hall.js").Hall} hall @param {number} index @returns {string} */
+export const categoryTitle = (hall, index) => hall.categories[index]?.title || localize(`Category ${index + 1}`, `등급 ${index + 1}`);
 
 export class LiveSeats {
   /** @type {Map<string, string>} */
@@ -43,11 +43,11 @@ export class LiveSeats {
 
   /** Whether anything changed. */
   async read() {
-    const ask = (/** @type {number | null} */ since) => this.#shell.fresh(`/showings/${this.#showing}/seats`, { since });
-    const { seats, version } = await ask(this.#version).catch((fault) => {
+    const fetchSeats = (/** @type {number | null} */ since) => this.#shell.fresh(`/showings/${this.#showing}/seats`, { since });
+    const { seats, version } = await fetchSeats(this.#version).catch((error) => {
       // A view that was made again does not know this version.
-      if (fault instanceof Refused && fault.status === 404) return ask(null);
-      throw fault;
+      if (error instanceof ApiError && error.status === 404) return fetchSeats(null);
+      throw error;
     });
     const released = new Set(this.#shell.showings.find(({ showing }) => showing === this.#showing)?.released);
     const changed = seats.length > 0 || released.size !== this.#released.size;
@@ -56,3 +56,8 @@ export class LiveSeats {
     return changed;
   }
 }
+
+/** @deprecated Use `seatStateLabels`. */
+export const looks = seatStateLabels;
+/** @deprecated Use `categoryTitle`. */
+export const categoryOf = categoryTitle;

@@ -5,47 +5,62 @@
 import { faresOf } from "../prices/fares.js";
 import { loggedField } from "../widgets/logged-field.js";
 import { html } from "../widgets/markup.js";
-import { ask } from "../widgets/dialogs.js";
-import { counted, say, sums } from "../localization/localization.js";
+import { ask as confirmDialog } from "../widgets/dialogs.js";
+import { counted as formatCount, say as localize, sums as formatTotals } from "../localization/localization.js";
 import { uuid } from "../../shared/digest.js";
 
 /**
  * @typedef {import("./hall-drawing.js").Seat} Seat
- * @typedef {{shell: import("../shell/shell.js").Shell, showing: string, seats: Seat[], prices: import("../prices/fares.js").PriceList}} Chosen
+ * @typedef {{shell: import("../shell/shell.js").Shell, showing: string, seats: Seat[], prices: import("../prices/fares.js").PriceList}} SeatSelection
  */
 
-const NAMED = 8;
+const MAX_NAMED_SEATS = 8;
 
 /** @param {Seat[]} seats */
-export const namesOf = (seats) => (seats.length > NAMED ? counted(seats.length, "seat", "석") : seats.map(({ label }) => label).join(", "));
-/** At today's standard prices. @param {Chosen["prices"]} prices @param {Seat[]} seats */
-export const totalOf = (prices, seats) => sums(seats.map(({ id }) => faresOf(prices, id)[0].price));
+export const seatNames = (seats) => (seats.length > MAX_NAMED_SEATS ? formatCount(seats.length, "seat", "석") : seats.map(({ label }) => label).join(", "));
+/** At today's standard prices. @param {SeatSelection["prices"]} prices @param {Seat[]} seats */
+export const totalPrice = (prices, seats) => formatTotals(seats.map(({ id }) => faresOf(prices, id)[0].price));
 /** @param {Seat[]} seats */
 export const idsOf = (seats) => seats.map(({ id }) => id);
 
-/** @param {Chosen} chosen */
-export const hold = ({ shell, showing, seats }) =>
-  shell.send(`${say("Held:", "잡아 두었습니다:")} ${namesOf(seats)}`, "PUT", `/holds/${uuid()}`, { showing, seats: idsOf(seats) });
+/** @param {SeatSelection} selection */
+export const holdSeats = ({ shell, showing, seats }) =>
+  shell.send(`${localize("Held:", "잡아 두었습니다:")} ${seatNames(seats)}`, "PUT", `/holds/${uuid()}`, { showing, seats: idsOf(seats) });
 
-/** @param {Chosen} chosen @param {string} held */
-export const extend = ({ shell }, held) => shell.send(say("Held for longer.", "시간을 늘렸습니다."),
-  "PUT", `/holds/${held}/extensions/${uuid()}`);
+/** @param {SeatSelection} selection @param {string} holdId */
+export const extendHold = ({ shell }, holdId) => shell.send(localize("Held for longer.", "시간을 늘렸습니다."),
+  "PUT", `/holds/${holdId}/extensions/${uuid()}`);
 
-/** @param {Chosen} chosen @param {string} held */
-export const release = ({ shell }, held) => shell.send(say("Seats released.", "선점을 해제했습니다."), "DELETE", `/holds/${held}`);
+/** @param {SeatSelection} selection @param {string} holdId */
+export const releaseHold = ({ shell }, holdId) => shell.send(localize("Seats released.", "선점을 해제했습니다."), "DELETE", `/holds/${holdId}`);
 
-/** @param {Chosen} chosen */
-export async function block({ shell, showing, seats }) {
+/** @param {SeatSelection} selection */
+export async function blockSeats({ shell, showing, seats }) {
   const reason = html("input", { name: "reason", required: true, maxlength: 200, autocomplete: "off" });
-  const isSure = await ask({
-    title: say(`Take ${namesOf(seats)} off sale?`, `${namesOf(seats)} 판매를 중지할까요?`),
-    fields: [loggedField(say("Reason", "사유"), reason, "wide")],
-    no: say("Don't", "그만두기"), yes: say("Block", "판매 중지"),
+  const isConfirmed = await confirmDialog({
+    title: localize(`Take ${seatNames(seats)} off sale?`, `${seatNames(seats)} 판매를 중지할까요?`),
+    fields: [loggedField(localize("Reason", "사유"), reason, "wide")],
+    no: localize("Don't", "그만두기"), yes: localize("Block", "판매 중지"),
   });
-  const done = `${say("Blocked:", "판매를 중지했습니다:")} ${namesOf(seats)}`;
-  if (isSure) await shell.send(done, "PATCH", `/showings/${showing}/seats`, { block: idsOf(seats), reason: reason.value });
+  const successMessage = `${localize("Blocked:", "판매를 중지했습니다:")} ${seatNames(seats)}`;
+  if (isConfirmed) await shell.send(successMessage, "PATCH", `/showings/${showing}/seats`, { block: idsOf(seats), reason: reason.value });
 }
 
-/** @param {Chosen} chosen */
-export const free = ({ shell, showing, seats }) =>
-  shell.send(`${say("On sale:", "판매를 시작했습니다:")} ${namesOf(seats)}`, "PATCH", `/showings/${showing}/seats`, { free: idsOf(seats) });
+/** @param {SeatSelection} selection */
+export const putOnSale = ({ shell, showing, seats }) =>
+  shell.send(`${localize("On sale:", "판매를 시작했습니다:")} ${seatNames(seats)}`, "PATCH", `/showings/${showing}/seats`, { free: idsOf(seats) });
+
+/** @deprecated Use `seatNames`. */
+export const namesOf = seatNames;
+/** @deprecated Use `totalPrice`. */
+export const totalOf = totalPrice;
+/** @deprecated Use `holdSeats`. */
+export const hold = holdSeats;
+/** @deprecated Use `extendHold`. */
+export const extend = extendHold;
+/** @deprecated Use `releaseHold`. */
+export const release = releaseHold;
+/** @deprecated Use `blockSeats`. */
+export const block = blockSeats;
+/** @deprecated Use `putOnSale`. */
+export const free = putOnSale;

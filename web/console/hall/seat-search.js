@@ -4,18 +4,23 @@
 /** @typedef {import("./hall-drawing.js").Seat} Seat */
 
 /** Those with this id or this name; "A1" finds the one of each floor.
- * @param {import("../../seats/hall.js").Hall} hall @param {string} typed @returns {Seat[]} */
-export function seatsCalled(hall, typed) {
-  if (hall.byId.has(typed)) return [hall.byId.get(typed)];
-  const wanted = ` ${typed.trim().replace(/\s+/g, " ").toLowerCase()}`;
-  return hall.seats.filter(({ id, label, row }) => ` ${id}`.toLowerCase() === wanted || ` ${row.zone} ${label}`.toLowerCase().endsWith(wanted));
+ * @param {import("../../seats/hall.js").Hall} hall @param {string} text @returns {Seat[]} */
+export function findSeatsByName(hall, text) {
+  if (hall.byId.has(text)) return [hall.byId.get(text)];
+  const needle = ` ${text.trim().replace(/\s+/g, " ").toLowerCase()}`;
+  return hall.seats.filter(({ id, label, row }) => ` ${id}`.toLowerCase() === needle || ` ${row.zone} ${label}`.toLowerCase().endsWith(needle));
 }
 
 /** The seats of a list such as "G7 G8", and the names that are not exactly one seat.
- * @param {import("../../seats/hall.js").Hall} hall @param {string} typed */
-export function seatsListed(hall, typed) {
-  const names = typed.split(/[,;]/).map((name) => name.trim()).filter(Boolean)
-    .flatMap((name) => (seatsCalled(hall, name).length > 0 ? [name] : name.split(/\s+/)));
-  const found = names.map((name) => seatsCalled(hall, name));
-  return { seats: [...new Set(found.flat())], unclear: names.filter((_, at) => found[at].length !== 1) };
+ * @param {import("../../seats/hall.js").Hall} hall @param {string} text */
+export function parseSeatList(hall, text) {
+  const names = text.split(/[,;]/).map((name) => name.trim()).filter(Boolean)
+    .flatMap((name) => (findSeatsByName(hall, name).length > 0 ? [name] : name.split(/\s+/)));
+  const found = names.map((name) => findSeatsByName(hall, name));
+  return { seats: [...new Set(found.flat())], unclear: names.filter((_, index) => found[index].length !== 1) };
 }
+
+/** @deprecated Use `findSeatsByName`. */
+export const seatsCalled = findSeatsByName;
+/** @deprecated Use `parseSeatList`. */
+export const seatsListed = parseSeatList;

@@ -2,11 +2,11 @@
 // @served-as acts.js
 // Who did what, as the log has it.
 
-import { html, story } from "../widgets/markup.js";
-import { counted, moment, say, when } from "../localization/localization.js";
+import { html, story as timelineList } from "../widgets/markup.js";
+import { counted as formatCount, moment as formatDateTime, say as localize, when as formatShortTime } from "../localization/localization.js";
 
 /** @type {Record<string, [string, string] | undefined>} */
-const DEEDS = {
+const ACTION_LABELS = {
   OpeningScheduled: ["published the opening", "티켓 오픈 공개"],
   OpeningRescheduled: ["changed title or times", "제목·시간 변경"],
   OpeningOpened: ["opened the sale", "판매 시작"],
@@ -42,26 +42,31 @@ const DEEDS = {
 };
 
 /** @param {string} event */
-export const deedOf = (event) => say(...DEEDS[event] ?? [event, event]);
+export const actionLabel = (event) => localize(...ACTION_LABELS[event] ?? [event, event]);
 
-/** The API's terse details, reworded. @param {string} what @param {string} detail @param {string | undefined} zone */
-function detailOf(what, detail, zone) {
-  if (what === "TicketsRemoved") {
-    const tickets = (/** @type {string} */ count) => counted(Number(count), "queue ticket", "장");
-    return detail.replace(/^(\w+) × (\d+)/, (_, source, count) => say(`${tickets(count)} of source ${source}`, `접속지 ${source}의 대기표 ${tickets(count)}`))
-      .replace(/^([0-9a-f]{12})[0-9a-f]{52}/, say("queue ticket $1…", "대기표 $1…"));
+/** The API's terse details, reworded. @param {string} event @param {string} detail @param {string | undefined} zone */
+function detailText(event, detail, zone) {
+  if (event === "TicketsRemoved") {
+    const tickets = (/** @type {string} */ count) => formatCount(Number(count), "queue ticket", "장");
+    return detail.replace(/^(\w+) × (\d+)/, (_, source, count) => localize(`${tickets(count)} of source ${source}`, `접속지 ${source}의 대기표 ${tickets(count)}`))
+      .replace(/^([0-9a-f]{12})[0-9a-f]{52}/, localize("queue ticket $1…", "대기표 $1…"));
   }
-  if (what === "SourceRuled") {
+  if (event === "SourceRuled") {
     /** @type {Record<string, string>} */
-    const rules = { exempt: say("is exempt", "한도 면제"), blocked: say("is blocked", "차단"), limited: say("has the usual limit", "한도 다시 적용") };
+    const rules = { exempt: localize("is exempt", "한도 면제"), blocked: localize("is blocked", "차단"), limited: localize("has the usual limit", "한도 다시 적용") };
     return detail.replace(/^(\w+) (\w+)/, (_, source, rule) => `${source} ${rules[rule] ?? rule}`);
   }
-  const starts = (/** @type {string} */ json) => [...json.matchAll(/"starts_at":"([\d:.TZ-]+)"/g)].map(([, at]) => moment(at, zone)).join("; ");
-  return what === "PolicyChanged" ? detail.replace(/phases \[\{.*?\}\]/, (json) => `phases (${starts(json)})`) : detail;
+  const startTimes = (/** @type {string} */ json) => [...json.matchAll(/"starts_at":"([\d:.TZ-]+)"/g)].map(([, at]) => formatDateTime(at, zone)).join("; ");
+  return event === "PolicyChanged" ? detail.replace(/phases \[\{.*?\}\]/, (json) => `phases (${startTimes(json)})`) : detail;
 }
 
 /** @param {import("../shell/shell.js").Shell} shell */
-export const whoDidWhat = ({ watch, zone }) => [
-  html("h3", {}, say("History", "작업 이력")),
-  story(watch.acts.map(({ at, who, what, detail }) => [when(at, zone), [html("b", {}, who), ` ${deedOf(what)}`, detail && `: ${detailOf(what, detail, zone)}`]])),
+export const actionLog = ({ watch, zone }) => [
+  html("h3", {}, localize("History", "작업 이력")),
+  timelineList(watch.acts.map(({ at, who, what, detail }) => [formatShortTime(at, zone), [html("b", {}, who), ` ${actionLabel(what)}`, detail && `: ${detailText(what, detail, zone)}`]])),
 ];
+
+/** @deprecated Use `actionLabel`. */
+export const deedOf = actionLabel;
+/** @deprecated Use `actionLog`. */
+export const whoDidWhat = actionLog;

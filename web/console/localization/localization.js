@@ -3,8 +3,8 @@
 // The console's two languages. A sentence stands in both where it is used, so that none
 // can be missing in one.
 
-import { money as written } from "../../shared/money.js";
-import { called } from "../../shared/words.js";
+import { money as formatMoney } from "../../shared/money.js";
+import { called as titleInLanguage } from "../../shared/words.js";
 
 /** @typedef {{amount: number, currency: string}} Price */
 /** @typedef {import("../../../client/schema.js").components["schemas"]["Place"]} Place */
@@ -12,23 +12,23 @@ import { called } from "../../shared/words.js";
 export const language = () => (globalThis.document?.documentElement.lang === "ko" ? "ko" : "en");
 
 /** @template T @param {T} en @param {T} ko */
-export const say = (en, ko) => (language() === "ko" ? ko : en);
+export const localize = (en, ko) => (language() === "ko" ? ko : en);
 
 /** @param {number} value */
 export const number = (value) => value.toLocaleString(language());
 
 /** "2 seats", "2석". @param {number} count @param {string} en One of them @param {string} ko */
-export const counted = (count, en, ko) => number(count) + say(` ${en}${count === 1 ? "" : "s"}`, ko);
+export const formatCount = (count, en, ko) => number(count) + localize(` ${en}${count === 1 ? "" : "s"}`, ko);
 
 /** @param {number} count */
-export const people = (count) => number(count) + say(count === 1 ? " person" : " people", "명");
+export const formatPeople = (count) => number(count) + localize(count === 1 ? " person" : " people", "명");
 
 /** @param {Price} price */
-export const money = (price) => written(language(), price);
+export const money = (price) => formatMoney(language(), price);
 
 /** Prices added up, each currency for itself; empty where nothing has a price.
  * @param {(Price | null | undefined)[]} prices */
-export function sums(prices) {
+export function formatTotals(prices) {
   /** @type {Map<string, number>} */
   const totals = new Map();
   for (const price of prices) {
@@ -37,54 +37,73 @@ export function sums(prices) {
   return [...totals].map(([currency, amount]) => money({ amount, currency })).join(" + ");
 }
 
-/** @param {{title: string, titles?: Record<string, string>}} thing @returns {string} */
-export const titled = (thing) => called(language(), thing);
+/** @param {{title: string, titles?: Record<string, string>}} item @returns {string} */
+export const localizedTitle = (item) => titleInLanguage(language(), item);
 
 /** A showing's title with its venue, because every cinema has a "Hall 1".
- * @param {Parameters<typeof titled>[0] & {venue?: string | null}} showing */
+ * @param {Parameters<typeof localizedTitle>[0] & {venue?: string | null}} showing */
 export function showingName(showing) {
-  const [title, venue] = [titled(showing), showing.venue];
+  const [title, venue] = [localizedTitle(showing), showing.venue];
   return venue && !title.includes(venue) ? `${venue} ${title}` : title;
 }
 
 /**
- * @param {Intl.DateTimeFormatOptions} parts
+ * @param {Intl.DateTimeFormatOptions} options
  * @returns {(at: number | string, zone?: string | null) => string}
  */
-function timeWith(parts) {
+function timeFormatter(options) {
   /** Making a format takes far longer than using it. @type {Map<string, Intl.DateTimeFormat>} */
   const formats = new Map();
   return (at, zone) => {
-    const name = `${language()} ${zone}`;
-    const format = formats.get(name) ?? new Intl.DateTimeFormat(say("en-GB", "ko"), {
-      hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone: zone ?? undefined, ...parts,
+    const cacheKey = `${language()} ${zone}`;
+    const format = formats.get(cacheKey) ?? new Intl.DateTimeFormat(localize("en-GB", "ko"), {
+      hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone: zone ?? undefined, ...options,
     });
-    formats.set(name, format);
+    formats.set(cacheKey, format);
     return format.format(new Date(at));
   };
 }
 
-export const clock = timeWith({});
-export const second = timeWith({ second: "2-digit" });
-const near = timeWith({ weekday: "short", day: "numeric", month: "short" });
-const far = timeWith({ weekday: "short", day: "numeric", month: "short", year: "numeric" });
+export const formatTime = timeFormatter({});
+export const formatTimeWithSeconds = timeFormatter({ second: "2-digit" });
+const formatWithoutYear = timeFormatter({ weekday: "short", day: "numeric", month: "short" });
+const formatWithYear = timeFormatter({ weekday: "short", day: "numeric", month: "short", year: "numeric" });
 const HALF_YEAR_MS = 182 * 86_400_000;
 
-/** With its year where that is not plain, so that a mistyped one is seen. @type {typeof clock} */
-export const moment = (at, zone) => (Math.abs(new Date(at).getTime() - Date.now()) < HALF_YEAR_MS ? near : far)(at, zone);
+/** With its year where that is not plain, so that a mistyped one is seen. @type {typeof formatTime} */
+export const formatDateTime = (at, zone) => (Math.abs(new Date(at).getTime() - Date.now()) < HALF_YEAR_MS ? formatWithoutYear : formatWithYear)(at, zone);
 
 /** The time alone on the same day, else with its day.
  * @param {number | string} at @param {string | null} [zone] */
-export function when(at, zone) {
-  const day = (/** @type {number | string} */ of) => moment(of, zone).replace(clock(of, zone), "");
-  return day(at) === day(Date.now()) ? clock(at, zone) : moment(at, zone);
+export function formatShortTime(at, zone) {
+  const day = (/** @type {number | string} */ time) => formatDateTime(time, zone).replace(formatTime(time, zone), "");
+  return day(at) === day(Date.now()) ? formatTime(at, zone) : formatDateTime(at, zone);
 }
 
 /** Seats as people call them: "Stalls G7, G8". @param {Place[]} places */
 export function placeNames(places) {
-  return places.map(({ zone, row, number: inRow, seat, row_label: rowLabel, seat_label: seatLabel }, at) => {
-    const plain = inRow ? `${row}${/\d$/.test(row) ? "-" : ""}${inRow}` : seat;
-    const name = rowLabel || seatLabel ? `${rowLabel ?? row} ${seatLabel ?? inRow}` : plain;
-    return zone && zone !== places[at - 1]?.zone ? `${zone} ${name}` : name;
+  return places.map(({ zone, row, number: seatNumber, seat, row_label: rowLabel, seat_label: seatLabel }, index) => {
+    const defaultName = seatNumber ? `${row}${/\d$/.test(row) ? "-" : ""}${seatNumber}` : seat;
+    const name = rowLabel || seatLabel ? `${rowLabel ?? row} ${seatLabel ?? seatNumber}` : defaultName;
+    return zone && zone !== places[index - 1]?.zone ? `${zone} ${name}` : name;
   }).join(", ");
 }
+
+/** @deprecated Use `localize`. */
+export const say = localize;
+/** @deprecated Use `formatCount`. */
+export const counted = formatCount;
+/** @deprecated Use `formatPeople`. */
+export const people = formatPeople;
+/** @deprecated Use `formatTotals`. */
+export const sums = formatTotals;
+/** @deprecated Use `localizedTitle`. */
+export const titled = localizedTitle;
+/** @deprecated Use `formatTime`. */
+export const clock = formatTime;
+/** @deprecated Use `formatTimeWithSeconds`. */
+export const second = formatTimeWithSeconds;
+/** @deprecated Use `formatDateTime`. */
+export const moment = formatDateTime;
+/** @deprecated Use `formatShortTime`. */
+export const when = formatShortTime;

@@ -2,7 +2,7 @@
 // The API's problems in Korean. Its own titles and details are English.
 
 /** By the problems that staff can cause. @type {Record<string, string | undefined>} */
-const KOREAN = {
+const KOREAN_BY_KIND = {
   "already-in": "이미 입장한 예매입니다.",
   archived: "보관된 티켓 오픈은 변경할 수 없습니다.",
   "booking-cancelled": "취소된 예매입니다.",
@@ -38,7 +38,7 @@ const KOREAN = {
 };
 
 /** What an `invalid` problem means, by its field. @type {Record<string, string | undefined>} */
-const INVALID = {
+const KOREAN_BY_INVALID_FIELD = {
   closes_at: "판매 종료 시각이 올바르지 않습니다.",
   drains_at: "대기열 마감 시각이 올바르지 않습니다.",
   ends_at: "종료 시각은 시작 시각보다 늦어야 합니다.",
@@ -50,14 +50,19 @@ const INVALID = {
 };
 
 /** @param {Record<string, any>} problem @returns {string} */
-export const kindOf = ({ type }) => type?.split(":").pop() ?? "";
+export const problemKind = ({ type }) => type?.split(":").pop() ?? "";
 
 /** The English detail follows only where the Korean does not name the cause. @param {Record<string, any>} problem */
-export function inKorean(problem) {
+export function koreanMessage(problem) {
   const { field, detail, title, seat, seats = seat ? [seat] : [] } = problem;
-  const known = kindOf(problem) === "invalid" ? INVALID[field] : KOREAN[kindOf(problem)];
-  const named = seats.map((/** @type {string | {seat: string}} */ one) => (typeof one === "string" ? one : one.seat)).join(", ");
-  if (known) return named ? `${known} (${named})` : known;
+  const translation = problemKind(problem) === "invalid" ? KOREAN_BY_INVALID_FIELD[field] : KOREAN_BY_KIND[problemKind(problem)];
+  const seatNames = seats.map((/** @type {string | {seat: string}} */ entry) => (typeof entry === "string" ? entry : entry.seat)).join(", ");
+  if (translation) return seatNames ? `${translation} (${seatNames})` : translation;
   const cause = detail ?? title;
-  return (kindOf(problem) === "invalid" ? "입력한 값이 올바르지 않습니다." : "처리되지 않았습니다.") + (cause ? ` (${cause})` : "");
+  return (problemKind(problem) === "invalid" ? "입력한 값이 올바르지 않습니다." : "처리되지 않았습니다.") + (cause ? ` (${cause})` : "");
 }
+
+/** @deprecated Use `problemKind`. */
+export const kindOf = problemKind;
+/** @deprecated Use `koreanMessage`. */
+export const inKorean = koreanMessage;

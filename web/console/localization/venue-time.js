@@ -1,7 +1,7 @@
 // @ts-check
 // Times as the clock of a venue shows them, wherever the browser is.
 
-/** @typedef {{local: string, later?: boolean}} Time On the venue's clock; `later` says which, where it shows that twice */
+/** @typedef {{local: string, later?: boolean}} LocalTime On the venue's clock; `later` says which, where it shows that twice */
 
 const DAY_MS = 86_400_000;
 
@@ -21,7 +21,7 @@ export function wallClock(ms, timeZone) {
  * @param {number} ms
  * @param {string} zone
  */
-export const ahead = (ms, zone) => Date.parse(`${wallClock(ms, zone)}Z`) - Math.floor(ms / 60_000) * 60_000;
+export const utcOffsetMs = (ms, zone) => Date.parse(`${wallClock(ms, zone)}Z`) - Math.floor(ms / 60_000) * 60_000;
 
 /** When the clock there shows `local`, the earlier first: never in the hour that it skips,
  * and twice in the one that it repeats.
@@ -29,22 +29,31 @@ export const ahead = (ms, zone) => Date.parse(`${wallClock(ms, zone)}Z`) - Math.
  * @param {string} zone
  * @returns {number[]}
  */
-export function instants(local, zone) {
+export function possibleTimestamps(local, zone) {
   const asUtc = Date.parse(`${local}Z`);
   if (Number.isNaN(asUtc)) return [];
-  const offsets = new Set([ahead(asUtc - DAY_MS, zone), ahead(asUtc + DAY_MS, zone)]);
-  return [...offsets].filter((offset) => Number.isFinite(offset) && ahead(asUtc - offset, zone) === offset).map((offset) => asUtc - offset);
+  const offsets = new Set([utcOffsetMs(asUtc - DAY_MS, zone), utcOffsetMs(asUtc + DAY_MS, zone)]);
+  return [...offsets].filter((offset) => Number.isFinite(offset) && utcOffsetMs(asUtc - offset, zone) === offset).map((offset) => asUtc - offset);
 }
 
-/** NaN where there is no such time, or it is not said which of two. @param {Time} time @param {string} zone */
-export function instant({ local, later }, zone) {
-  const found = instants(local, zone);
-  return found[found.length > 1 ? Number(later) : 0] ?? NaN;
+/** NaN where there is no such time, or it is not said which of two. @param {LocalTime} time @param {string} zone */
+export function toTimestamp({ local, later }, zone) {
+  const timestamps = possibleTimestamps(local, zone);
+  return timestamps[timestamps.length > 1 ? Number(later) : 0] ?? NaN;
 }
 
-/** To the minute. @param {number} ms @param {string} zone @returns {Time} */
-export function timeOf(ms, zone) {
+/** To the minute. @param {number} ms @param {string} zone @returns {LocalTime} */
+export function toLocalTime(ms, zone) {
   const local = wallClock(ms, zone);
-  const [, second] = instants(local, zone);
-  return second === undefined ? { local } : { local, later: ms >= second };
+  const [, secondOccurrence] = possibleTimestamps(local, zone);
+  return secondOccurrence === undefined ? { local } : { local, later: ms >= secondOccurrence };
 }
+
+/** @deprecated Use `utcOffsetMs`. */
+export const ahead = utcOffsetMs;
+/** @deprecated Use `possibleTimestamps`. */
+export const instants = possibleTimestamps;
+/** @deprecated Use `toTimestamp`. */
+export const instant = toTimestamp;
+/** @deprecated Use `toLocalTime`. */
+export const timeOf = toLocalTime;

@@ -1,176 +1,176 @@
 // @ts-check
 // The step "where": halls that are made here, read from files or taken from earlier openings, and their showings.
 
-import { nameOf, slug, typedPrices, unused } from "./draft.js";
-import { base64, choice, files, input, timeField, titleFields } from "../widgets/draft-fields.js";
-import { layoutForm, rebuild } from "./draft-layout.js";
+import { nameOf as hallName, slug, typedPrices as editablePrices, unused as uniqueId } from "./draft.js";
+import { base64, choice as selectInput, files as fileInput, input as boundInput, timeField, titleFields } from "../widgets/draft-fields.js";
+import { layoutForm, rebuild as rebuildPlan } from "./draft-layout.js";
 import { externalIdLabel } from "../showings/external-ids.js";
-import { faultList, ignoredText, isQuestion } from "../plans/file-errors.js";
-import { hallOf, large } from "../hall/hall-drawing.js";
+import { faultList as fileErrorList, ignoredText, isQuestion as needsAnswer } from "../plans/file-errors.js";
+import { hallOf, large as drawDetailed } from "../hall/hall-drawing.js";
 import { blankLayout } from "../plans/hall-layout.js";
-import { kindNames, preview } from "../plans/hall-preview.js";
-import { button, facts, field, form, html } from "../widgets/markup.js";
-import { say, titled } from "../localization/localization.js";
+import { kindNames, preview as hallPreview } from "../plans/hall-preview.js";
+import { button, facts as definitionList, field, form, html } from "../widgets/markup.js";
+import { say as localize, titled as localizedTitle } from "../localization/localization.js";
 
-/** @typedef {import("./draft.js").Work} Work */
+/** @typedef {import("./draft.js").StepContext} StepContext */
 /** @typedef {import("./draft.js").DraftHall} DraftHall */
 /** @typedef {import("../hall/hall-drawing.js").Seat} Seat */
 
 /** @param {string} hall */
-const showingIn = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { local: "" }, ends: { local: "" } });
+const blankShowing = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { local: "" }, ends: { local: "" } });
 
 /** What comes again from the same source is the mended one, and keeps its showings.
- * @param {Work} work @param {string} name @param {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored">} read
+ * @param {StepContext} context @param {string} name @param {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored">} parsed
  */
-function add({ draft, again }, name, read) {
+function addHall({ draft, again }, name, parsed) {
   draft.isRoomOnly = false;
-  const old = draft.halls.find(({ source }) => source && source === read.source);
-  const id = old?.id ?? unused(slug(name) || "hall", draft.halls.map((hall) => hall.id));
-  const hall = { id, venue: old?.venue, region: old?.region, ...read, ...typedPrices(read.plan?.details ?? {}, draft.halls[0]?.currency ?? "") };
-  if (hall.layout) rebuild(hall, hall.layout);
-  if (old) draft.halls[draft.halls.indexOf(old)] = hall;
-  else [draft.halls, draft.showings] = [[...draft.halls, hall], [...draft.showings, showingIn(id)]];
+  const existing = draft.halls.find(({ source }) => source && source === parsed.source);
+  const id = existing?.id ?? uniqueId(slug(name) || "hall", draft.halls.map((hall) => hall.id));
+  const hall = { id, venue: existing?.venue, region: existing?.region, ...parsed, ...editablePrices(parsed.plan?.details ?? {}, draft.halls[0]?.currency ?? "") };
+  if (hall.layout) rebuildPlan(hall, hall.layout);
+  if (existing) draft.halls[draft.halls.indexOf(existing)] = hall;
+  else [draft.halls, draft.showings] = [[...draft.halls, hall], [...draft.showings, blankShowing(id)]];
   again();
 }
 
 /** A plan that usher refused, if it can be drawn at all: a fault is found sooner in a picture. @param {string} encoded */
-function sketchOf(encoded) {
+function drawablePlan(encoded) {
   try {
     const bytes = Uint8Array.from(atob(encoded), (char) => char.charCodeAt(0));
     const parsed = JSON.parse(new TextDecoder({ 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]]).decode(bytes));
     const plan = { seating: parsed.seating ?? parsed };
-    large(hallOf(plan), () => "free");
+    drawDetailed(hallOf(plan), () => "free");
     return plan;
   } catch {
     return null;
   }
 }
 
-/** @param {Work} work @param {import("./draft.js").Upload} upload */
-async function addFile(work, upload) {
+/** @param {StepContext} context @param {import("./draft.js").Upload} upload */
+async function addFile(context, upload) {
   const { name: source, bytes, answers = {} } = upload;
   const name = source.replace(/\.\w+$/, "");
-  const { plan, faults, ignored_in_hall: ignored } = await work.shell.desk.command("POST", "/v1/plan-checks", { plan: bytes, hall_name: name, ...answers });
-  const mayRetry = faults.length > 0 && (isQuestion(faults) || Object.keys(answers).length > 0);
-  add(work, name, { source, faults, ignored, plan: plan ?? sketchOf(bytes), upload: mayRetry ? upload : undefined });
+  const { plan, faults, ignored_in_hall: ignored } = await context.shell.desk.command("POST", "/v1/plan-checks", { plan: bytes, hall_name: name, ...answers });
+  const mayRetry = faults.length > 0 && (needsAnswer(faults) || Object.keys(answers).length > 0);
+  addHall(context, name, { source, faults, ignored, plan: plan ?? drawablePlan(bytes), upload: mayRetry ? upload : undefined });
 }
 
-/** @param {Work} work */
-function addLayout(work) {
-  const nth = work.draft.halls.length + 1;
-  add(work, "hall", { source: "", faults: [], plan: null, layout: blankLayout(say(`Hall ${nth}`, `${nth}관`)) });
+/** @param {StepContext} context */
+function addLayout(context) {
+  const hallNumber = context.draft.halls.length + 1;
+  addHall(context, "hall", { source: "", faults: [], plan: null, layout: blankLayout(localize(`Hall ${hallNumber}`, `${hallNumber}관`)) });
   /** @type {HTMLElement | null} */ (document.querySelector(".draft-hall:last-child [name=hall-name]"))?.focus();
 }
 
-/** @param {Work} work */
-function fromEarlier(work) {
-  const { desk, openings } = work.shell;
+/** @param {StepContext} context */
+function earlierHallPicker(context) {
+  const { desk: api, openings } = context.shell;
   if (openings.length === 0) return null;
-  const offered = html("p", { class: "acts earlier" });
-  const take = async (/** @type {string} */ opening, /** @type {string} */ plan) => {
-    const { seating, details } = await desk.read(`/v1/openings/${opening}/plans/${plan}`);
+  const planButtons = html("p", { class: "acts earlier" });
+  const copyPlan = async (/** @type {string} */ opening, /** @type {string} */ plan) => {
+    const { seating, details } = await api.read(`/v1/openings/${opening}/plans/${plan}`);
     // When seats went on sale then says nothing of this opening.
-    add(work, plan, { source: `${opening}/${plan}`, faults: [], plan: { seating, details: { ...details, opens_at: {} } } });
+    addHall(context, plan, { source: `${opening}/${plan}`, faults: [], plan: { seating, details: { ...details, opens_at: {} } } });
   };
-  const offer = async (/** @type {string} */ opening) => {
-    const showings = /** @type {any[]} */ (opening ? (await desk.read(`/v1/openings/${opening}/showings`)).showings : []);
-    const plans = new Map(showings.map((showing) => [showing.plan, titled(showing)]));
-    offered.replaceChildren(...[...plans].map(([plan, title]) => button(`+ ${title}`, () => take(opening, plan), { value: plan })));
+  const listPlans = async (/** @type {string} */ opening) => {
+    const showings = /** @type {any[]} */ (opening ? (await api.read(`/v1/openings/${opening}/showings`)).showings : []);
+    const plans = new Map(showings.map((showing) => [showing.plan, localizedTitle(showing)]));
+    planButtons.replaceChildren(...[...plans].map(([plan, title]) => button(`+ ${title}`, () => copyPlan(opening, plan), { value: plan })));
   };
-  const choices = [[""], ...openings.map((one) => [one.opening, titled(one)])];
-  return [field(say("Or a hall of an earlier opening", "또는 지난 예매의 상영관"), choice("earlier", choices, "", offer)), offered];
+  const choices = [[""], ...openings.map((opening) => [opening.opening, localizedTitle(opening)])];
+  return [field(localize("Or a hall of an earlier opening", "또는 지난 예매의 상영관"), selectInput("earlier", choices, "", listPlans)), planButtons];
 }
 
-/** The editor of plans knows no wheelchair places, so they are named here. @param {Work} work @param {any} details @param {Seat[]} seats */
+/** The editor of plans knows no wheelchair places, so they are named here. @param {StepContext} context @param {any} details @param {Seat[]} seats */
 function kindsForm({ shell, again }, details, seats) {
-  const named = html("input", { name: "seats", required: true, size: 10, placeholder: seats.slice(0, 2).map(({ label }) => label).join(", ") });
-  const kind = choice("kind", [...kindNames(), ["", say("Ordinary", "일반석")]], "wheelchair");
-  const mark = () => {
-    const known = new Map(seats.flatMap(({ id, label }) => [[id.toUpperCase(), id], [label.toUpperCase(), id]]));
-    const names = named.value.toUpperCase().split(",").map((name) => name.trim()).flatMap((name) => (known.has(name) ? name : name.split(" "))).filter(Boolean);
-    const unknown = names.filter((name) => !known.has(name)).join(", ");
-    if (unknown) return shell.tell(say(`This hall has no seat ${unknown}.`, `이 상영관에 없는 좌석입니다: ${unknown}`), true);
-    for (const id of names.flatMap((name) => known.get(name) ?? [])) {
+  const seatsInput = html("input", { name: "seats", required: true, size: 10, placeholder: seats.slice(0, 2).map(({ label }) => label).join(", ") });
+  const kind = selectInput("kind", [...kindNames(), ["", localize("Ordinary", "일반석")]], "wheelchair");
+  const applyKind = () => {
+    const idByName = new Map(seats.flatMap(({ id, label }) => [[id.toUpperCase(), id], [label.toUpperCase(), id]]));
+    const names = seatsInput.value.toUpperCase().split(",").map((name) => name.trim()).flatMap((name) => (idByName.has(name) ? name : name.split(" "))).filter(Boolean);
+    const unknown = names.filter((name) => !idByName.has(name)).join(", ");
+    if (unknown) return shell.tell(localize(`This hall has no seat ${unknown}.`, `이 상영관에 없는 좌석입니다: ${unknown}`), true);
+    for (const id of names.flatMap((name) => idByName.get(name) ?? [])) {
       delete details.kinds[id];
       delete details.blocked[id];
-      if (kind.value === "blocked") details.blocked[id] = say("not for sale", "판매하지 않는 좌석");
+      if (kind.value === "blocked") details.blocked[id] = localize("not for sale", "판매하지 않는 좌석");
       else if (kind.value) details.kinds[id] = kind.value;
     }
     again();
   };
-  return form({ class: "fields kind" }, mark,
-    field(say("Special seats", "특별 좌석"), named), field(say("Their kind", "종류"), kind), html("button", { name: "mark" }, say("Mark", "지정")));
+  return form({ class: "fields kind" }, applyKind,
+    field(localize("Special seats", "특별 좌석"), seatsInput), field(localize("Their kind", "종류"), kind), html("button", { name: "mark" }, localize("Mark", "지정")));
 }
 
-/** @param {Work} work @param {DraftHall} hall */
-function showingsOf(work, hall) {
-  const { showings } = work.draft;
+/** @param {StepContext} context @param {DraftHall} hall */
+function showingFields(context, hall) {
+  const { showings } = context.draft;
   const lines = showings.filter((showing) => showing.hall === hall.id).map((showing) => html("li", { class: "fields" },
-    timeField(work, say("Begins", "시작"), "starts", showing.starts), timeField(work, say("Ends (optional)", "종료 (선택)"), "ends", showing.ends),
-    titleFields(work, showing.titles, nameOf(hall)),
-    field(externalIdLabel(), input(work, showing, "externalId", { maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
-    button(say("Remove", "삭제"), () => { showings.splice(showings.indexOf(showing), 1); work.again(); })));
-  return html("ul", { class: "dates", "aria-label": say("Showings", "회차") }, lines);
+    timeField(context, localize("Begins", "시작"), "starts", showing.starts), timeField(context, localize("Ends (optional)", "종료 (선택)"), "ends", showing.ends),
+    titleFields(context, showing.titles, hallName(hall)),
+    field(externalIdLabel(), boundInput(context, showing, "externalId", { maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
+    button(localize("Remove", "삭제"), () => { showings.splice(showings.indexOf(showing), 1); context.again(); })));
+  return html("ul", { class: "dates", "aria-label": localize("Showings", "회차") }, lines);
 }
 
-/** The drawing, and what is so of it. @param {Work} work @param {DraftHall} hall */
-function shown(work, { plan, faults, source, ignored }) {
+/** The drawing, and what is so of it. @param {StepContext} context @param {DraftHall} hall */
+function importedHallPreview(context, { plan, faults, source, ignored }) {
   if (!plan) return null;
-  const { figure, figures, seats } = preview(plan);
+  const { figure, figures, seats } = hallPreview(plan);
   return [figure, faults.length === 0 && html("div", { class: "beside" },
-    facts([[say("From", "출처"), source], ...figures, [say("Ignored", "읽지 않은 부분"), ignoredText(ignored)]]),
-    kindsForm(work, plan.details, seats))];
+    definitionList([[localize("From", "출처"), source], ...figures, [localize("Ignored", "읽지 않은 부분"), ignoredText(ignored)]]),
+    kindsForm(context, plan.details, seats))];
 }
 
-/** @param {Work} work @param {DraftHall} hall @param {import("../plans/hall-layout.js").Layout} layout */
-function made(work, hall, layout) {
+/** @param {StepContext} context @param {DraftHall} hall @param {import("../plans/hall-layout.js").Layout} layout */
+function layoutEditor(context, hall, layout) {
   const drawing = () => {
     if (!hall.plan) return null;
-    const { figure, figures } = preview(hall.plan);
-    return [figure, facts(figures)];
+    const { figure, figures } = hallPreview(hall.plan);
+    return [figure, definitionList(figures)];
   };
-  return html("div", { class: "made" }, layoutForm(work, hall, layout), work.live(drawing));
+  return html("div", { class: "made" }, layoutForm(context, hall, layout), context.live(drawing));
 }
 
-/** @param {Work} work @param {DraftHall} hall */
-function fileFaults(work, { faults, source, upload }) {
+/** @param {StepContext} context @param {DraftHall} hall */
+function fileErrors(context, { faults, source, upload }) {
   return faults.length > 0 && html("div", { role: "alert" },
-    faultList(upload ?? { name: source }, faults, (answers) => upload && addFile(work, { ...upload, answers })),
-    !isQuestion(faults) && html("p", {}, say(`Correct ${source}, and drop it here again.`, `${source} 파일을 고친 뒤 다시 넣으세요.`)));
+    fileErrorList(upload ?? { name: source }, faults, (answers) => upload && addFile(context, { ...upload, answers })),
+    !needsAnswer(faults) && html("p", {}, localize(`Correct ${source}, and drop it here again.`, `${source} 파일을 고친 뒤 다시 넣으세요.`)));
 }
 
-/** @param {Work} work @param {DraftHall} hall */
-function hallPart(work, hall) {
-  const { draft, again } = work;
+/** @param {StepContext} context @param {DraftHall} hall */
+function hallSection(context, hall) {
+  const { draft, again } = context;
   const remove = () => {
     [draft.halls, draft.showings] = [draft.halls.filter((other) => other !== hall), draft.showings.filter((showing) => showing.hall !== hall.id)];
     again();
   };
-  return html("div", { class: "draft-hall", "data-hall": hall.id }, work.live(() => html("h3", {}, nameOf(hall))),
-    hall.layout ? made(work, hall, hall.layout) : [fileFaults(work, hall), ...shown(work, hall) ?? []],
-    html("div", { class: "fields" }, field(say("Venue (optional)", "장소 (선택)"), input(work, hall, "venue", { maxlength: 200 })),
-      field(say("City or region (optional)", "지역 (선택)"), input(work, hall, "region", { maxlength: 200 }))),
-    showingsOf(work, hall),
+  return html("div", { class: "draft-hall", "data-hall": hall.id }, context.live(() => html("h3", {}, hallName(hall))),
+    hall.layout ? layoutEditor(context, hall, hall.layout) : [fileErrors(context, hall), ...importedHallPreview(context, hall) ?? []],
+    html("div", { class: "fields" }, field(localize("Venue (optional)", "장소 (선택)"), boundInput(context, hall, "venue", { maxlength: 200 })),
+      field(localize("City or region (optional)", "지역 (선택)"), boundInput(context, hall, "region", { maxlength: 200 }))),
+    showingFields(context, hall),
     html("p", { class: "acts" },
-      button(say("Add a showing", "회차 추가"), () => { draft.showings.push(showingIn(hall.id)); again(); }, { name: "add-showing" }),
-      button(say("Remove this hall", "이 상영관 삭제"), remove, { name: "remove-hall" })));
+      button(localize("Add a showing", "회차 추가"), () => { draft.showings.push(blankShowing(hall.id)); again(); }, { name: "add-showing" }),
+      button(localize("Remove this hall", "이 상영관 삭제"), remove, { name: "remove-hall" })));
 }
 
-/** @param {Work} work */
-function roomOnly({ draft, again }) {
+/** @param {StepContext} context */
+function roomOnlyCheckbox({ draft, again }) {
   const onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => { draft.isRoomOnly = target.checked; again(); };
   return draft.halls.length === 0 && html("label", { class: "tick" }, html("input", { type: "checkbox", name: "room-only", checked: draft.isRoomOnly, onchange }),
-    say("No seats: this is only a waiting room for another site", "좌석 없음: 다른 사이트를 위한 대기실로만 씁니다"));
+    localize("No seats: this is only a waiting room for another site", "좌석 없음: 다른 사이트를 위한 대기실로만 씁니다"));
 }
 
-/** @param {Work} work */
-export function hallsStep(work) {
-  const heading = [html("h2", {}, say("Where is it shown, and when?", "어디서, 언제 상영하나요?")), roomOnly(work)];
-  if (work.draft.isRoomOnly) return heading;
-  const { picker, dropping } = files(work, "plan", async (file) => addFile(work, { name: file.name, bytes: await base64(file) }));
+/** @param {StepContext} context */
+export function hallsStep(context) {
+  const heading = [html("h2", {}, localize("Where is it shown, and when?", "어디서, 언제 상영하나요?")), roomOnlyCheckbox(context)];
+  if (context.draft.isRoomOnly) return heading;
+  const { picker, dropping } = fileInput(context, "plan", async (file) => addFile(context, { name: file.name, bytes: await base64(file) }));
   return html("div", { class: "step", ...dropping }, heading,
     html("div", { class: "fields dropzone" },
-      button(say("Make a hall", "상영관 직접 만들기"), () => addLayout(work), { name: "make-hall" }),
-      field(say("Or drop a list or grid of seats (CSV, xlsx), or a pretix plan", "또는 좌석 목록이나 배치표(CSV, xlsx), pretix 파일 넣기"), picker), fromEarlier(work)),
-    work.draft.halls.map((hall) => hallPart(work, hall)));
+      button(localize("Make a hall", "상영관 직접 만들기"), () => addLayout(context), { name: "make-hall" }),
+      field(localize("Or drop a list or grid of seats (CSV, xlsx), or a pretix plan", "또는 좌석 목록이나 배치표(CSV, xlsx), pretix 파일 넣기"), picker), earlierHallPicker(context)),
+    context.draft.halls.map((hall) => hallSection(context, hall)));
 }

@@ -1,92 +1,92 @@
 // @ts-check
 // The step "prices": typed by category and ticket type, or read from a table.
 
-import { amountInput, priceOf, unclearAmount } from "../prices/amounts.js";
-import { detailsOf, nameOf, seatsOf, typedPrices } from "./draft.js";
-import { base64, choice, currencies, files } from "../widgets/draft-fields.js";
-import { faultList, ignoredText } from "../plans/file-errors.js";
+import { amountInput, priceOf as parsePrice, unclearAmount as invalidAmountMessage } from "../prices/amounts.js";
+import { detailsOf, nameOf as hallName, seatsOf, typedPrices as editablePrices } from "./draft.js";
+import { base64, choice as selectInput, currencies, files as fileInput } from "../widgets/draft-fields.js";
+import { faultList as fileErrorList, ignoredText } from "../plans/file-errors.js";
 import { button, field, html, table } from "../widgets/markup.js";
-import { counted, money, number, say, sums } from "../localization/localization.js";
-import { typeFault, typesEditor } from "../prices/ticket-types.js";
+import { counted as formatCount, money, number, say as localize, sums as formatTotals } from "../localization/localization.js";
+import { typeFault as ticketTypesError, typesEditor } from "../prices/ticket-types.js";
 
-/** @typedef {import("./draft.js").Work} Work */
+/** @typedef {import("./draft.js").StepContext} StepContext */
 /** @typedef {import("./draft.js").DraftHall} DraftHall */
 
 /** A table counts whole or not at all.
- * @param {Work} work @param {DraftHall} hall @param {import("./draft.js").Upload} upload
+ * @param {StepContext} context @param {DraftHall} hall @param {import("./draft.js").Upload} upload
  */
-async function readTable({ shell, again }, hall, upload) {
+async function importPriceTable({ shell, again }, hall, upload) {
   // Half-typed ticket types would be refused as a fault of the plan.
-  const details = detailsOf(typeFault(hall.types, hall.currency) ? { ...hall, types: [] } : hall);
-  const sent = await base64(new Blob([JSON.stringify({ seating: hall.plan?.seating, details })]));
-  const asked = { plan: sent, prices: upload.bytes, currency: hall.currency || undefined, ...upload.answers };
-  const { plan, faults, ignored_lines: ignored } = await shell.desk.command("POST", "/v1/plan-checks", asked);
+  const details = detailsOf(ticketTypesError(hall.types, hall.currency) ? { ...hall, types: [] } : hall);
+  const encodedPlan = await base64(new Blob([JSON.stringify({ seating: hall.plan?.seating, details })]));
+  const request = { plan: encodedPlan, prices: upload.bytes, currency: hall.currency || undefined, ...upload.answers };
+  const { plan, faults, ignored_lines: ignored } = await shell.desk.command("POST", "/v1/plan-checks", request);
   hall.table = faults.length > 0 ? { ...upload, faults } : undefined;
   hall.ignoredPrices = hall.table ? [] : ignored;
   if (!hall.table) {
-    const read = typedPrices(plan.details, hall.currency);
-    Object.assign(hall, read, read.types.length === 0 && { types: hall.types });
+    const imported = editablePrices(plan.details, hall.currency);
+    Object.assign(hall, imported, imported.types.length === 0 && { types: hall.types });
   }
   again();
 }
 
-/** @param {Work} work @param {DraftHall} hall */
-function tableFaults(work, hall) {
+/** @param {StepContext} context @param {DraftHall} hall */
+function priceTableErrors(context, hall) {
   const file = hall.table;
   const ignored = ignoredText({ lines: hall.ignoredPrices ?? [] });
-  if (!file) return ignored && html("small", {}, say(`Ignored as a title, total or footnote: ${ignored}`, `제목, 합계, 주석으로 보고 읽지 않은 부분: ${ignored}`));
+  if (!file) return ignored && html("small", {}, localize(`Ignored as a title, total or footnote: ${ignored}`, `제목, 합계, 주석으로 보고 읽지 않은 부분: ${ignored}`));
   // Every line would say the same.
   const faults = file.faults[0].cause === "no-currency" ? file.faults.slice(0, 1) : file.faults;
   return html("div", { role: "alert" },
-    faultList(file, faults, (answers) => readTable(work, hall, { ...file, answers })),
-    button(say("Go on without this table", "이 표 없이 계속"), () => { hall.table = undefined; work.again(); }));
+    fileErrorList(file, faults, (answers) => importPriceTable(context, hall, { ...file, answers })),
+    button(localize("Go on without this table", "이 표 없이 계속"), () => { hall.table = undefined; context.again(); }));
 }
 
-/** @param {Work} work @param {DraftHall} hall @param {string} category */
-function line({ live }, hall, category) {
-  const name = category || say("No category", "등급 없음");
+/** @param {StepContext} context @param {DraftHall} hall @param {string} category */
+function categoryRow({ live }, hall, category) {
+  const name = category || localize("No category", "등급 없음");
   const seats = () => seatsOf(hall).filter((seat) => seat.category === category);
-  const understood = () => {
+  const parsedPrice = () => {
     const text = hall.amounts.get(category)?.trim() ?? "";
-    const price = priceOf(text, hall.currency);
+    const price = parsePrice(text, hall.currency);
     if (price || !text) return price && money(price);
-    return html("span", { class: "fault" }, hall.currency ? unclearAmount() : say("In which currency?", "통화를 고르세요"));
+    return html("span", { class: "fault" }, hall.currency ? invalidAmountMessage() : localize("In which currency?", "통화를 고르세요"));
   };
-  const typed = amountInput(hall.amounts, category, { "aria-label": name });
-  return [name, typed, live(understood), number(seats().length), live(() => sums(seats().map(({ amount }) => priceOf(amount, hall.currency))))];
+  const priceInput = amountInput(hall.amounts, category, { "aria-label": name });
+  return [name, priceInput, live(parsedPrice), number(seats().length), live(() => formatTotals(seats().map(({ amount }) => parsePrice(amount, hall.currency))))];
 }
 
-/** @param {Work} work @param {DraftHall} hall */
-function ownPrices({ again }, { seatAmounts, currency }) {
+/** @param {StepContext} context @param {DraftHall} hall */
+function seatPriceOverrides({ again }, { seatAmounts, currency }) {
   if (seatAmounts.size === 0) return null;
-  const count = counted(seatAmounts.size, "seat", "석");
-  return html("details", {}, html("summary", {}, say(`With a price of their own: ${count}`, `가격을 따로 정한 좌석 ${count}`)),
-    html("p", {}, [...seatAmounts].map(([seat, text]) => `${seat}: ${sums([priceOf(text, currency)]) || "?"}`).join("; ")),
-    button(say("Give them their category’s", "등급 가격으로 되돌리기"), () => { seatAmounts.clear(); again(); }));
+  const count = formatCount(seatAmounts.size, "seat", "석");
+  return html("details", {}, html("summary", {}, localize(`With a price of their own: ${count}`, `가격을 따로 정한 좌석 ${count}`)),
+    html("p", {}, [...seatAmounts].map(([seat, text]) => `${seat}: ${formatTotals([parsePrice(text, currency)]) || "?"}`).join("; ")),
+    button(localize("Give them their category’s", "등급 가격으로 되돌리기"), () => { seatAmounts.clear(); again(); }));
 }
 
-/** @param {Work} work @param {DraftHall} hall */
-function pricesOf(work, hall) {
-  const { picker, dropping } = files(work, "prices", async (file) => readTable(work, hall, { name: file.name, bytes: await base64(file) }));
-  const choose = (/** @type {string} */ currency) => {
+/** @param {StepContext} context @param {DraftHall} hall */
+function hallPrices(context, hall) {
+  const { picker, dropping } = fileInput(context, "prices", async (file) => importPriceTable(context, hall, { name: file.name, bytes: await base64(file) }));
+  const setCurrency = (/** @type {string} */ currency) => {
     hall.currency = currency;
-    return hall.table ? readTable(work, hall, hall.table) : work.changed();
+    return hall.table ? importPriceTable(context, hall, hall.table) : context.changed();
   };
-  const heads = [say("Category", "등급"), say("Price", "가격"), say("Understood as", "이해한 값"), say("Seats", "좌석"), say("If all are sold", "모두 팔리면")];
+  const headers = [localize("Category", "등급"), localize("Price", "가격"), localize("Understood as", "이해한 값"), localize("Seats", "좌석"), localize("If all are sold", "모두 팔리면")];
   const categories = new Set(seatsOf(hall).map(({ category }) => category));
-  return html("div", { class: "step", "data-hall": hall.id, ...dropping }, html("h3", {}, nameOf(hall)),
-    html("div", { class: "fields dropzone" }, field(say("Currency", "통화"), choice("currency", currencies(hall.currency), hall.currency, choose)),
-      field(say("Type prices below, or drop a table (CSV or xlsx: category or seat, amount)", "아래에 입력하거나 가격표를 넣으세요 (CSV, xlsx: 등급 또는 좌석, 금액)"), picker)),
-    tableFaults(work, hall),
-    html("div", { class: "step", oninput: work.changed },
-      table(nameOf(hall), heads, [...categories].map((category) => line(work, hall, category))), typesEditor(hall.types, [...categories].filter(Boolean))),
-    work.live(() => html("p", { class: "fault" }, typeFault(hall.types, hall.currency))), work.live(() => ownPrices(work, hall)));
+  return html("div", { class: "step", "data-hall": hall.id, ...dropping }, html("h3", {}, hallName(hall)),
+    html("div", { class: "fields dropzone" }, field(localize("Currency", "통화"), selectInput("currency", currencies(hall.currency), hall.currency, setCurrency)),
+      field(localize("Type prices below, or drop a table (CSV or xlsx: category or seat, amount)", "아래에 입력하거나 가격표를 넣으세요 (CSV, xlsx: 등급 또는 좌석, 금액)"), picker)),
+    priceTableErrors(context, hall),
+    html("div", { class: "step", oninput: context.changed },
+      table(hallName(hall), headers, [...categories].map((category) => categoryRow(context, hall, category))), typesEditor(hall.types, [...categories].filter(Boolean))),
+    context.live(() => html("p", { class: "fault" }, ticketTypesError(hall.types, hall.currency))), context.live(() => seatPriceOverrides(context, hall)));
 }
 
-/** @param {Work} work */
-export function pricesStep(work) {
-  if (work.draft.isRoomOnly) return html("h2", {}, say("A waiting room needs no prices", "대기실에는 가격이 필요 없습니다"));
-  const halls = work.draft.halls.filter(({ faults }) => faults.length === 0);
-  const title = halls.length > 0 ? say("What does a seat cost?", "좌석 가격은 얼마인가요?") : say("Prices need a hall first", "먼저 상영관이 필요합니다");
-  return [html("h2", {}, title), halls.map((hall) => pricesOf(work, hall))];
+/** @param {StepContext} context */
+export function pricesStep(context) {
+  if (context.draft.isRoomOnly) return html("h2", {}, localize("A waiting room needs no prices", "대기실에는 가격이 필요 없습니다"));
+  const halls = context.draft.halls.filter(({ faults }) => faults.length === 0);
+  const title = halls.length > 0 ? localize("What does a seat cost?", "좌석 가격은 얼마인가요?") : localize("Prices need a hall first", "먼저 상영관이 필요합니다");
+  return [html("h2", {}, title), halls.map((hall) => hallPrices(context, hall))];
 }

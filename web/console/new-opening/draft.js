@@ -2,22 +2,22 @@
 // An opening that is not published yet: what was typed, what it still lacks, and what
 // usher is sent of it.
 
-import { amountsOf, priceOf, pricesOf } from "../prices/amounts.js";
+import { amountsOf as amountTexts, priceOf as parsePrice, pricesOf as parsePrices } from "../prices/amounts.js";
 import { beaconAfter } from "../rules/beacon.js";
-import { isQuestion } from "../plans/file-errors.js";
-import { planOf } from "../plans/hall-layout.js";
-import { phaseFaults, phasesOf } from "../rules/phases.js";
-import { consistent, policyFaults } from "../rules/policy.js";
+import { isQuestion as needsAnswer } from "../plans/file-errors.js";
+import { planOf as buildPlan } from "../plans/hall-layout.js";
+import { phaseFaults as phaseErrors, phasesOf } from "../rules/phases.js";
+import { consistent as withoutInactiveRules, policyFaults as policyErrors } from "../rules/policy.js";
 import { allRules } from "../rules/rule-meanings.js";
-import { say } from "../localization/localization.js";
-import { ticketTypesOf, typeFault, typedTypes } from "../prices/ticket-types.js";
-import { instant } from "../localization/venue-time.js";
+import { say as localize } from "../localization/localization.js";
+import { ticketTypesOf, typeFault as ticketTypesError, typedTypes as editableTypes } from "../prices/ticket-types.js";
+import { instant as toTimestamp } from "../localization/venue-time.js";
 
 /**
  * @typedef {import("../localization/localization.js").Price} Price
- * @typedef {import("../localization/venue-time.js").Time} Time
+ * @typedef {import("../localization/venue-time.js").LocalTime} LocalTime
  * @typedef {{en: string, ko: string}} Titles
- * @typedef {import("../plans/file-errors.js").Fault} Fault
+ * @typedef {import("../plans/file-errors.js").FileError} FileError
  * @typedef {import("../plans/file-errors.js").Upload} Upload
  *
  * @typedef {object} DraftHall
@@ -28,14 +28,14 @@ import { instant } from "../localization/venue-time.js";
  * @property {{lines: number[], columns: string[]}} [ignored] What was not used of its table
  * @property {number[]} [ignoredPrices] The lines that were not used of its price table
  * @property {{seating: any, details?: any} | null} plan With faults, as far as it can be drawn
- * @property {Fault[]} faults
+ * @property {FileError[]} faults
  * @property {string} currency
  * @property {Map<string, string>} amounts By category, as people write them
  * @property {Map<string, string>} seatAmounts
- * @property {import("../prices/ticket-types.js").TypedType[]} types
+ * @property {import("../prices/ticket-types.js").EditableTicketType[]} types
  * @property {string} [venue]
  * @property {string} [region]
- * @property {Upload & {faults: Fault[]}} [table] A table of prices that was not understood
+ * @property {Upload & {faults: FileError[]}} [table] A table of prices that was not understood
  *
  * @typedef {object} Draft
  * @property {string} key
@@ -43,18 +43,18 @@ import { instant } from "../localization/venue-time.js";
  * @property {Titles} titles
  * @property {string} poster
  * @property {string} zone
- * @property {Time} opens
- * @property {Time} drains
- * @property {Time} closes
+ * @property {LocalTime} opens
+ * @property {LocalTime} drains
+ * @property {LocalTime} closes
  * @property {boolean} hasBeacon
  * @property {DraftHall[]} halls
- * @property {{hall: string, titles: Titles, starts: Time, ends: Time, externalId?: string}[]} showings
+ * @property {{hall: string, titles: Titles, starts: LocalTime, ends: LocalTime, externalId?: string}[]} showings
  * @property {boolean} isRoomOnly A waiting room for another site, without halls or showings
  * @property {Record<string, any>} policy As typed; `policyOf` is what applies
- * @property {import("../rules/phases.js").TypedPhase[]} phases
+ * @property {import("../rules/phases.js").EditablePhase[]} phases
  * @property {any} [rehearsal] Its report, until something changes that was played
  *
- * @typedef {object} Work What a step works with
+ * @typedef {object} StepContext What a step works with
  * @property {Draft} draft
  * @property {import("../shell/shell.js").Shell} shell
  * @property {() => void} changed Keeps the draft
@@ -63,12 +63,12 @@ import { instant } from "../localization/venue-time.js";
  * @property {AbortSignal} left
  */
 
-const LATE_S = 3_600;
+const LATE_SALES_WARNING_S = 3_600;
 
 /** Unlike the API's defaults, these rules need no shop, call nobody into a sold-out hall, sell no showing that has begun,
  * and limit scripts and resellers.
  * @param {string} key @param {string} zone @param {boolean} hasShop @returns {Draft} */
-export const blank = (key, zone, hasShop) => ({
+export const blankDraft = (key, zone, hasShop) => ({
   key, zone, id: "", titles: { en: "", ko: "" }, poster: "", opens: { local: "" }, drains: { local: "" }, closes: { local: "" }, halls: [], showings: [],
   hasBeacon: false, isRoomOnly: false, phases: [],
   policy: {
@@ -79,7 +79,7 @@ export const blank = (key, zone, hasShop) => ({
 });
 
 /** A draft that an earlier release stored lacks the newer fields. @param {Draft} stored @param {Draft} empty @returns {Draft} */
-export const completed = (stored, empty) => ({
+export const withDefaults = (stored, empty) => ({
   ...empty, ...stored, policy: { ...empty.policy, ...stored.policy },
   halls: stored.halls.map((hall) => ({ ...hall, types: hall.types ?? [] })),
   showings: stored.showings.map((showing) => ({ ...showing, ends: showing.ends ?? { local: "" } })),
@@ -90,7 +90,7 @@ export const appliesTo = ({ isRoomOnly }) => (/** @type {import("../rules/rule-m
 
 /** @param {Draft} draft */
 function policyOf(draft) {
-  const policy = consistent(draft.policy);
+  const policy = withoutInactiveRules(draft.policy);
   return Object.fromEntries(allRules().filter(appliesTo(draft)).map(({ name }) => [name, policy[name]]));
 }
 
@@ -100,23 +100,23 @@ const laterPhases = ({ phases, isRoomOnly }) => (isRoomOnly ? phases.map((phase)
 /** @param {string} text */
 export const slug = (text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[^a-z0-9]+/g, "-").slice(0, 40).replace(/^-|-$/g, "");
 
-/** @param {string} wanted @param {string[]} taken */
-export function unused(wanted, taken) {
-  let id = wanted;
-  for (let count = 2; taken.includes(id); count++) id = `${wanted}-${count}`;
+/** @param {string} preferred @param {string[]} takenIds */
+export function uniqueId(preferred, takenIds) {
+  let id = preferred;
+  for (let count = 2; takenIds.includes(id); count++) id = `${preferred}-${count}`;
   return id;
 }
 
 /** @param {Draft} draft */
-export const idOf = ({ id, titles }) => id.trim() || slug(titles.en);
+export const draftId = ({ id, titles }) => id.trim() || slug(titles.en);
 /** @param {Titles} titles */
-export const titleOf = ({ en, ko }) => say(en.trim() || ko.trim(), ko.trim() || en.trim());
+export const displayTitle = ({ en, ko }) => localize(en.trim() || ko.trim(), ko.trim() || en.trim());
 /** @param {DraftHall} hall @returns {string} */
-export const nameOf = ({ plan, source }) => String(plan?.seating.name || source);
+export const hallName = ({ plan, source }) => String(plan?.seating.name || source);
 
 /** The prices of a plan's details, as if they were typed. @param {any} details @param {string} currency Where they name none */
-export const typedPrices = ({ category_prices: categories = {}, seat_prices: seats = {}, ticket_types: types }, currency) => ({
-  amounts: amountsOf(categories), seatAmounts: amountsOf(seats), types: typedTypes(types),
+export const editablePrices = ({ category_prices: categories = {}, seat_prices: seats = {}, ticket_types: types }, currency) => ({
+  amounts: amountTexts(categories), seatAmounts: amountTexts(seats), types: editableTypes(types),
   currency: /** @type {string} */ (Object.values({ ...categories, ...seats })[0]?.currency ?? currency),
 });
 
@@ -131,128 +131,147 @@ export function seatsOf({ plan, faults, amounts, seatAmounts }) {
 export function detailsOf(hall) {
   const { amounts, seatAmounts, types, currency } = hall;
   // A seat without a category can only have a price of its own.
-  const loose = seatsOf(hall).filter(({ category }) => !category).map(({ id, amount }) => [id, amount]);
+  const uncategorised = seatsOf(hall).filter(({ category }) => !category).map(({ id, amount }) => [id, amount]);
   return {
-    ...hall.plan?.details, category_prices: pricesOf(amounts, currency), seat_prices: pricesOf([...loose, ...seatAmounts], currency),
+    ...hall.plan?.details, category_prices: parsePrices(amounts, currency), seat_prices: parsePrices([...uncategorised, ...seatAmounts], currency),
     ticket_types: ticketTypesOf(types, currency),
   };
 }
 
 /** @param {DraftHall} hall */
-function hallLack({ layout, faults, source }) {
-  if (layout) return planOf(layout).problem ?? false;
-  if (isQuestion(faults)) return say(`There is a question about ${source}`, `${source} 파일에 확인할 내용이 있습니다`);
-  return faults.length > 0 && say(`${source} has a fault`, `${source} 파일에 오류가 있습니다`);
+function hallError({ layout, faults, source }) {
+  if (layout) return buildPlan(layout).problem ?? false;
+  if (needsAnswer(faults)) return localize(`There is a question about ${source}`, `${source} 파일에 확인할 내용이 있습니다`);
+  return faults.length > 0 && localize(`${source} has a fault`, `${source} 파일에 오류가 있습니다`);
 }
 
 /** A hall has a price for every seat, or for none. @param {DraftHall} hall */
-function priceLack(hall) {
-  const [name, amounts] = [nameOf(hall), [...new Set(seatsOf(hall).map(({ amount }) => amount))]];
-  if (hall.table) return say(`${hall.table.name} is not understood`, `${hall.table.name} 파일을 이해하지 못했습니다`);
+function priceError(hall) {
+  const [name, amounts] = [hallName(hall), [...new Set(seatsOf(hall).map(({ amount }) => amount))]];
+  if (hall.table) return localize(`${hall.table.name} is not understood`, `${hall.table.name} 파일을 이해하지 못했습니다`);
   if (!amounts.some(Boolean) && hall.types.length === 0) return false;
-  if (!hall.currency) return say(`${name} needs a currency`, `${name}: 통화를 고르세요`);
-  if (amounts.every((text) => priceOf(text, hall.currency))) return typeFault(hall.types, hall.currency);
-  return say(`A price in ${name} is missing or unclear`, `${name}: 빠졌거나 불분명한 가격이 있습니다`);
+  if (!hall.currency) return localize(`${name} needs a currency`, `${name}: 통화를 고르세요`);
+  if (amounts.every((text) => parsePrice(text, hall.currency))) return ticketTypesError(hall.types, hall.currency);
+  return localize(`A price in ${name} is missing or unclear`, `${name}: 빠졌거나 불분명한 가격이 있습니다`);
 }
 
 /** @param {import("../rules/rule-meanings.js").Rule} rule @param {any} value */
-function ruleLack({ range, unit = 1, usual, says }, value) {
+function ruleError({ range, unit = 1, usual, says }, value) {
   if (!range || (value === null && usual === null)) return false;
-  const [least, most] = range;
-  const fits = Number.isInteger(value) && value >= least * unit && value <= most * unit;
-  return !fits && say(`From ${least} to ${most} ${says}`, `${least}~${most}${says}`);
+  const [min, max] = range;
+  const isValid = Number.isInteger(value) && value >= min * unit && value <= max * unit;
+  return !isValid && localize(`From ${min} to ${max} ${says}`, `${min}~${max}${says}`);
 }
 
 /** What is missing before people can buy, by step.
- * @param {Draft} draft @param {number} now @param {string[]} taken The ids of other openings
+ * @param {Draft} draft @param {number} now @param {string[]} takenIds The ids of other openings
  * @returns {Record<string, string[]>}
  */
-export function lacks(draft, now, taken) {
+export function validateDraft(draft, now, takenIds) {
   const [{ halls, showings, zone }, policy] = [draft, policyOf(draft)];
-  const [id, [opens, drains, closes]] = [idOf(draft), [draft.opens, draft.drains, draft.closes].map((time) => instant(time, zone))];
-  const starts = showings.map((showing) => instant(showing.starts, zone));
-  const found = {
+  const [id, [opensAt, drainsAt, closesAt]] = [draftId(draft), [draft.opens, draft.drains, draft.closes].map((time) => toTimestamp(time, zone))];
+  const starts = showings.map((showing) => toTimestamp(showing.starts, zone));
+  const errorsByStep = {
     what: [
-      !titleOf(draft.titles) && say("It needs a title", "제목이 필요합니다"),
-      !/^[a-z0-9][a-z0-9-]{0,63}$/.test(id) && say("It needs a short name of a to z, 0 to 9 and hyphens", "영문 소문자, 숫자, 하이픈으로 된 짧은 이름이 필요합니다"),
-      taken.includes(id) && say(`The short name ${id} is taken`, `이미 쓰인 짧은 이름입니다: ${id}`),
-      id.startsWith("rehearsal-") && say("Short names that begin with rehearsal- are for rehearsals", "rehearsal-로 시작하는 이름은 리허설용입니다"),
-      !/^(https:\/\/\S+)?$/.test(draft.poster.trim()) && say("The poster's address must begin with https://", "포스터 주소는 https://로 시작해야 합니다"),
+      !displayTitle(draft.titles) && localize("It needs a title", "제목이 필요합니다"),
+      !/^[a-z0-9][a-z0-9-]{0,63}$/.test(id) && localize("It needs a short name of a to z, 0 to 9 and hyphens", "영문 소문자, 숫자, 하이픈으로 된 짧은 이름이 필요합니다"),
+      takenIds.includes(id) && localize(`The short name ${id} is taken`, `이미 쓰인 짧은 이름입니다: ${id}`),
+      id.startsWith("rehearsal-") && localize("Short names that begin with rehearsal- are for rehearsals", "rehearsal-로 시작하는 이름은 리허설용입니다"),
+      !/^(https:\/\/\S+)?$/.test(draft.poster.trim()) && localize("The poster's address must begin with https://", "포스터 주소는 https://로 시작해야 합니다"),
     ],
     when: [
-      Number.isNaN(opens + closes) && say("It needs a time to open and one to end", "오픈 시각과 종료 시각이 필요합니다"),
-      closes <= opens && say("The sale would end before it opens", "판매 종료가 오픈보다 빠릅니다"),
-      closes <= now && say("The end of the sale has passed", "판매 종료 시각이 이미 지났습니다"),
-      draft.drains.local !== "" && !(opens < drains && drains < closes) && say("The line must close while the sale is on", "대기열 마감은 판매 중이어야 합니다"),
-      draft.hasBeacon && opens <= now && say("With a beacon, tickets must open in the future", "난수 비콘을 쓰려면 오픈 시각이 미래여야 합니다"),
-      draft.hasBeacon && opens < closes && closes <= Date.parse(beaconAfter(opens).round_at)
-        && say("The sale would end before the beacon's draw", "비콘 추첨 전에 판매가 끝납니다"),
+      Number.isNaN(opensAt + closesAt) && localize("It needs a time to open and one to end", "오픈 시각과 종료 시각이 필요합니다"),
+      closesAt <= opensAt && localize("The sale would end before it opens", "판매 종료가 오픈보다 빠릅니다"),
+      closesAt <= now && localize("The end of the sale has passed", "판매 종료 시각이 이미 지났습니다"),
+      draft.drains.local !== "" && !(opensAt < drainsAt && drainsAt < closesAt) && localize("The line must close while the sale is on", "대기열 마감은 판매 중이어야 합니다"),
+      draft.hasBeacon && opensAt <= now && localize("With a beacon, tickets must open in the future", "난수 비콘을 쓰려면 오픈 시각이 미래여야 합니다"),
+      draft.hasBeacon && opensAt < closesAt && closesAt <= Date.parse(beaconAfter(opensAt).round_at)
+        && localize("The sale would end before the beacon's draw", "비콘 추첨 전에 판매가 끝납니다"),
     ],
     hall: draft.isRoomOnly ? [] : [
-      halls.length === 0 && say("It needs a hall", "상영관이 필요합니다"),
-      ...halls.map(hallLack),
-      (showings.length === 0 || starts.some(Number.isNaN)) && say("A showing needs its time", "회차의 시작 시각이 필요합니다"),
-      showings.some(({ ends }, at) => ends.local && !(instant(ends, zone) > starts[at])) && say("A showing must end after it begins", "회차의 종료는 시작보다 늦어야 합니다"),
-      starts.some((at) => at + draft.policy.sold_until_s * 1_000 <= Math.max(opens, now)) && say("A showing is over before the sale opens", "오픈 전에 판매가 끝나는 회차가 있습니다"),
+      halls.length === 0 && localize("It needs a hall", "상영관이 필요합니다"),
+      ...halls.map(hallError),
+      (showings.length === 0 || starts.some(Number.isNaN)) && localize("A showing needs its time", "회차의 시작 시각이 필요합니다"),
+      showings.some(({ ends }, index) => ends.local && !(toTimestamp(ends, zone) > starts[index])) && localize("A showing must end after it begins", "회차의 종료는 시작보다 늦어야 합니다"),
+      starts.some((at) => at + draft.policy.sold_until_s * 1_000 <= Math.max(opensAt, now)) && localize("A showing is over before the sale opens", "오픈 전에 판매가 끝나는 회차가 있습니다"),
     ],
-    prices: halls.map(priceLack),
+    prices: halls.map(priceError),
     rules: [
-      ...allRules().filter(appliesTo(draft)).map((rule) => ruleLack(rule, policy[rule.name])),
-      ...policyFaults(policy), ...phaseFaults(laterPhases(draft), zone, now, closes),
+      ...allRules().filter(appliesTo(draft)).map((rule) => ruleError(rule, policy[rule.name])),
+      ...policyErrors(policy), ...phaseErrors(laterPhases(draft), zone, now, closesAt),
     ],
   };
-  return Object.fromEntries(Object.entries(found).map(([step, texts]) => [step, texts.filter((text) => text !== false)]));
+  return Object.fromEntries(Object.entries(errorsByStep).map(([step, texts]) => [step, texts.filter((text) => text !== false)]));
 }
 
 /** What can be published, but is rarely meant. @param {Draft} draft One that lacks nothing @param {boolean} hasShop */
 export function warnings({ halls, policy, phases, isRoomOnly }, hasShop) {
-  const unlimited = policy.max_per_source === null && [policy, ...phases].some(({ join }) => join === "anyone") && say(
+  const unlimited = policy.max_per_source === null && [policy, ...phases].some(({ join }) => join === "anyone") && localize(
     "There is no limit per address, so one script can take any number of places.", "주소당 한도가 없어 매크로 하나가 대기표를 얼마든지 받을 수 있습니다.");
   if (isRoomOnly) {
-    return [unlimited, !hasShop && say(
+    return [unlimited, !hasShop && localize(
       "No seats are sold here, and pages.continue_url is not set on the server. Publish only if your site is behind usher's gate or admits visitors itself.",
       "여기서는 좌석을 팔지 않고, 서버에 pages.continue_url도 없습니다. 사이트가 usher 게이트 뒤에 있거나 직접 방문자를 입장시킬 때만 공개하세요."),
     ].filter((text) => text !== false);
   }
-  const prices = halls.map((hall) => seatsOf(hall).map(({ amount }) => priceOf(amount, hall.currency)));
+  const prices = halls.map((hall) => seatsOf(hall).map(({ amount }) => parsePrice(amount, hall.currency)));
   const isPaid = policy.payment === "merchant";
   return [
-    isPaid && !hasShop && say(
+    isPaid && !hasShop && localize(
       "Fans cannot pay: a shop is to take the money, but pages.payment_url is not set on the server. Publish only if your own site sells the seats.",
       "관객이 결제할 수 없습니다. 예매 사이트에서 결제하도록 했지만 서버에 pages.payment_url이 없습니다. 자체 사이트에서 좌석을 판매할 때만 공개하세요."),
-    isPaid && prices.some((ofHall) => !ofHall.some(Boolean)) && say("A hall has no prices, so the shop must know them.", "가격이 없는 상영관이 있습니다. 예매 사이트가 가격을 알고 있어야 합니다."),
-    !isPaid && prices.flat().some((price) => price?.amount) && say(
+    isPaid && prices.some((hallPrices) => !hallPrices.some(Boolean)) && localize("A hall has no prices, so the shop must know them.", "가격이 없는 상영관이 있습니다. 예매 사이트가 가격을 알고 있어야 합니다."),
+    !isPaid && prices.flat().some((price) => price?.amount) && localize(
       "Fans book without paying online. Collect the money at the venue.", "관객은 온라인 결제 없이 예매합니다. 요금은 현장에서 받으세요."),
     unlimited,
-    !policy.only_while_seats_last && say("People are called in even when no seats are left.", "좌석이 없어도 대기자를 입장시킵니다."),
-    policy.sold_until_s > LATE_S && say("Showings stay on sale for more than an hour after they begin.", "시작하고 한 시간이 지난 회차도 판매합니다."),
+    !policy.only_while_seats_last && localize("People are called in even when no seats are left.", "좌석이 없어도 대기자를 입장시킵니다."),
+    policy.sold_until_s > LATE_SALES_WARNING_S && localize("Showings stay on sale for more than an hour after they begin.", "시작하고 한 시간이 지난 회차도 판매합니다."),
   ].filter((text) => text !== false);
 }
 
 /** What schedules a draft that lacks nothing. @param {Draft} draft */
-export function bodyOf(draft) {
+export function requestBody(draft) {
   const { titles, poster, zone, opens, drains, closes, halls, showings } = draft;
-  const at = (/** @type {Time} */ time) => new Date(instant(time, zone)).toISOString();
-  const named = (/** @type {Titles} */ { en, ko }, otherwise = "") =>
-    ({ title: en.trim() || ko.trim() || otherwise, ...(en.trim() && ko.trim() && { titles: { ko: ko.trim() } }) });
+  const isoTime = (/** @type {LocalTime} */ time) => new Date(toTimestamp(time, zone)).toISOString();
+  const titleProperties = (/** @type {Titles} */ { en, ko }, fallback = "") =>
+    ({ title: en.trim() || ko.trim() || fallback, ...(en.trim() && ko.trim() && { titles: { ko: ko.trim() } }) });
   const hallOf = (/** @type {string} */ id) => halls.filter((hall) => hall.id === id)[0];
   /** @type {string[]} */
   const ids = [];
-  for (const { hall, starts } of showings) ids.push(unused(`${hall}-${starts.local.slice(5).replace(/[-:]/g, "").replace("T", "-")}`, ids));
+  for (const { hall, starts } of showings) ids.push(uniqueId(`${hall}-${starts.local.slice(5).replace(/[-:]/g, "").replace("T", "-")}`, ids));
   return {
-    ...named(titles), poster: poster.trim() || undefined,
-    opens_at: at(opens), closes_at: at(closes), ...(drains.local && { drains_at: at(drains) }),
-    ...(draft.hasBeacon && { beacon: beaconAfter(instant(opens, zone)) }),
+    ...titleProperties(titles), poster: poster.trim() || undefined,
+    opens_at: isoTime(opens), closes_at: isoTime(closes), ...(drains.local && { drains_at: isoTime(drains) }),
+    ...(draft.hasBeacon && { beacon: beaconAfter(toTimestamp(opens, zone)) }),
     policy: { ...policyOf(draft), phases: phasesOf(laterPhases(draft), zone) },
     plans: Object.fromEntries(halls.map(({ id, plan }) => [id, plan?.seating])),
     details: Object.fromEntries(halls.map((hall) => [hall.id, detailsOf(hall)])),
-    showings: showings.map((one, i) => {
-      const hall = hallOf(one.hall);
+    showings: showings.map((showing, i) => {
+      const hall = hallOf(showing.hall);
       return {
-        showing: ids[i], plan: one.hall, ...named(one.titles, nameOf(hall)), starts_at: at(one.starts), time_zone: zone,
-        ends_at: one.ends.local ? at(one.ends) : undefined, venue: hall.venue?.trim() || undefined, region: hall.region?.trim() || undefined,
-        external_id: one.externalId?.trim() || undefined,
+        showing: ids[i], plan: showing.hall, ...titleProperties(showing.titles, hallName(hall)), starts_at: isoTime(showing.starts), time_zone: zone,
+        ends_at: showing.ends.local ? isoTime(showing.ends) : undefined, venue: hall.venue?.trim() || undefined, region: hall.region?.trim() || undefined,
+        external_id: showing.externalId?.trim() || undefined,
       };
     }),
   };
 }
+
+/** @deprecated Use `blankDraft`. */
+export const blank = blankDraft;
+/** @deprecated Use `withDefaults`. */
+export const completed = withDefaults;
+/** @deprecated Use `uniqueId`. */
+export const unused = uniqueId;
+/** @deprecated Use `draftId`. */
+export const idOf = draftId;
+/** @deprecated Use `displayTitle`. */
+export const titleOf = displayTitle;
+/** @deprecated Use `hallName`. */
+export const nameOf = hallName;
+/** @deprecated Use `editablePrices`. */
+export const typedPrices = editablePrices;
+/** @deprecated Use `validateDraft`. */
+export const lacks = validateDraft;
+/** @deprecated Use `requestBody`. */
+export const bodyOf = requestBody;

@@ -2,11 +2,11 @@
 // Why a hall's or a price table's file was rejected, in the console's language. The causes are defined in
 // tools/import/src/cause.rs.
 
-import { say } from "../localization/localization.js";
+import { say as localize } from "../localization/localization.js";
 
-/** @typedef {import("../../../client/schema.js").components["schemas"]["FileFault"]} Fault */
+/** @typedef {import("../../../client/schema.js").components["schemas"]["FileFault"]} FileError */
 
-/** `{0}` is the fault's first value. The type requires every cause. @type {Record<Fault["cause"], string>} */
+/** `{0}` is the fault's first value. The type requires every cause. @type {Record<FileError["cause"], string>} */
 const KOREAN = {
   unsupported: "{0} 형식은 지원하지 않습니다. 표(CSV, xlsx)를 쓰세요. 좌석 배치도는 pretix JSON도 됩니다.",
   "old-workbook": "xls 파일이거나 암호가 걸린 파일입니다. 암호 없는 xlsx나 CSV로 저장하세요.",
@@ -96,16 +96,19 @@ const ENGLISH = {
 };
 
 /** @type {Record<string, string[] | undefined>} */
-const ROLES = {
+const COLUMN_ROLES = {
   floor: ["floor", "층"], section: ["section", "구역"], row: ["row", "열"], seat: ["number", "좌석 번호"], id: ["id", "좌석 ID"],
   category: ["price category", "등급"], kind: ["kind", "좌석 종류"], wheelchair: ["wheelchair mark", "휠체어석"],
   blocked: ["blocked mark", "판매 불가"], x: ["x coordinate", "x 좌표"], y: ["y coordinate", "y 좌표"],
 };
 
-/** Without the list of candidates, which are shown as controls. @param {Fault} fault */
-export function causeOf({ cause, problem, values = [] }) {
-  const template = say(ENGLISH[cause], KOREAN[cause]);
+/** Without the list of candidates, which are shown as controls. @param {FileError} fileError */
+export function causeText({ cause, problem, values = [] }) {
+  const template = localize(ENGLISH[cause], KOREAN[cause]);
   if (!template) return problem.replace(/\.? Candidates: .*$/s, "");
-  const role = cause === "which-hall-column" && ROLES[values[0]];
-  return template.replace(/\{(\d)\}/g, (_, at) => (role ? say(role[0], role[1]) : values[at] ?? ""));
+  const role = cause === "which-hall-column" && COLUMN_ROLES[values[0]];
+  return template.replace(/\{(\d)\}/g, (_, position) => (role ? localize(role[0], role[1]) : values[position] ?? ""));
 }
+
+/** @deprecated Use `causeText`. */
+export const causeOf = causeText;

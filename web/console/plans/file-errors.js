@@ -2,73 +2,80 @@
 // @served-as file-faults.js
 // A file's faults, with controls for those that are questions.
 
-import { causeOf } from "./file-causes.js";
+import { causeOf as causeText } from "./file-causes.js";
 import { button, html } from "../widgets/markup.js";
-import { money, number, say } from "../localization/localization.js";
+import { money, number, say as localize } from "../localization/localization.js";
 
 /**
- * @typedef {import("./file-causes.js").Fault} Fault
- * @typedef {NonNullable<Fault["candidates"]>[number]} Candidate
+ * @typedef {import("./file-causes.js").FileError} FileError
+ * @typedef {NonNullable<FileError["candidates"]>[number]} Candidate
  * @typedef {Record<string, string | string[] | undefined>} Answers Fields of `POST /v1/plan-checks`
  * @typedef {{name: string, bytes: string, answers?: Answers}} Upload A file in base64, and what was answered about it
  */
 
-const MOST_SHOWN = 20;
+const MAX_SHOWN = 20;
 
 /** @param {Candidate} candidate */
 function labelOf({ field, value, label }) {
-  if (field === "plan_columns" && value.endsWith("=none")) return say("None of them", "없음");
+  if (field === "plan_columns" && value.endsWith("=none")) return localize("None of them", "없음");
   const korean = { major: "적힌 그대로 (50은 50원)", minor: "센트 (5000은 50유로)", hundreds: "백 단위 (270은 27,000)", thousands: "천 단위 (27은 27,000)", "ten-thousands": "만 단위 (2.7은 27,000)" };
-  return field === "unit" ? say(label, korean[/** @type {keyof typeof korean} */ (value)]) : label;
+  return field === "unit" ? localize(label, korean[/** @type {keyof typeof korean} */ (value)]) : label;
 }
 
-/** Several columns of prices are ticket types. @param {Candidate[]} candidates @param {(columns: string[]) => unknown} choose */
-function priceColumns(candidates, choose) {
-  const ticked = () => boxes.filter(({ checked }) => checked).map(({ value }) => value);
-  const use = button(say("Use these prices", "이 가격 쓰기"), () => choose(ticked()), { name: "use-columns", disabled: true });
+/** Several columns of prices are ticket types. @param {Candidate[]} candidates @param {(columns: string[]) => unknown} onChoose */
+function priceColumns(candidates, onChoose) {
+  const checkedColumns = () => boxes.filter(({ checked }) => checked).map(({ value }) => value);
+  const useButton = button(localize("Use these prices", "이 가격 쓰기"), () => onChoose(checkedColumns()), { name: "use-columns", disabled: true });
   /** @type {HTMLInputElement[]} */
-  const boxes = candidates.map(({ value }) => html("input", { type: "checkbox", value, onchange: () => { use.disabled = ticked().length === 0; } }));
-  return [...boxes.map((box, at) => html("label", {}, box, " ", candidates[at].label)), use];
+  const boxes = candidates.map(({ value }) => html("input", { type: "checkbox", value, onchange: () => { useButton.disabled = checkedColumns().length === 0; } }));
+  return [...boxes.map((box, index) => html("label", {}, box, " ", candidates[index].label)), useButton];
 }
 
-/** @param {Fault} fault @param {Answers} answers @param {(answers: Answers) => unknown} retry */
+/** @param {FileError} fileError @param {Answers} answers @param {(answers: Answers) => unknown} retry */
 function controls({ candidates = [], readings = [] }, answers, retry) {
-  const answer = (/** @type {Answers} */ more) => retry({ ...answers, ...more });
-  if (candidates[0]?.field === "price_columns") return priceColumns(candidates, (columns) => answer({ price_columns: columns }));
+  const retryWith = (/** @type {Answers} */ newAnswers) => retry({ ...answers, ...newAnswers });
+  if (candidates[0]?.field === "price_columns") return priceColumns(candidates, (columns) => retryWith({ price_columns: columns }));
   const choose = (/** @type {Candidate} */ { field, value }) =>
-    answer({ [field]: field === "plan_columns" ? [...answers.plan_columns ?? [], value] : value });
+    retryWith({ [field]: field === "plan_columns" ? [...answers.plan_columns ?? [], value] : value });
   return [
-    ...readings.map(({ decimal, price }) => button(money(price), () => answer({ decimal }), { value: decimal })),
+    ...readings.map(({ decimal, price }) => button(money(price), () => retryWith({ decimal }), { value: decimal })),
     ...candidates.map((candidate) => button(labelOf(candidate), () => choose(candidate), { value: candidate.value })),
   ];
 }
 
-/** @param {string} name The file's @param {Fault} fault */
-export const faultText = (name, fault) =>
-  `${name}${fault.line ? say(`, line ${fault.line}`, ` ${fault.line}번째 줄`) : ""}: ${causeOf(fault)}${fault.path && fault.path !== "." ? ` (${fault.path})` : ""}`;
+/** @param {string} name The file's @param {FileError} fileError */
+export const fileErrorText = (name, fileError) =>
+  `${name}${fileError.line ? localize(`, line ${fileError.line}`, ` ${fileError.line}번째 줄`) : ""}: ${causeText(fileError)}${fileError.path && fileError.path !== "." ? ` (${fileError.path})` : ""}`;
 
-/** @param {Fault[]} faults */
-export const isQuestion = (faults) => faults.some(({ candidates, readings }) => candidates ?? readings);
+/** @param {FileError[]} fileErrors */
+export const needsAnswer = (fileErrors) => fileErrors.some(({ candidates, readings }) => candidates ?? readings);
 
 /**
  * @param {{name: string, answers?: Answers}} file
- * @param {Fault[]} faults
+ * @param {FileError[]} fileErrors
  * @param {(answers: Answers) => unknown} retry Checks the file again with these answers
  */
-export function faultList({ name, answers = {} }, faults, retry) {
-  const item = (/** @type {Fault} */ fault) => html("li", {}, faultText(name, fault),
-    isQuestion([fault]) && html("p", { class: "acts answers" }, controls(fault, answers, retry)));
-  const more = number(faults.length - MOST_SHOWN);
-  return html("ul", { class: "fault" }, faults.slice(0, MOST_SHOWN).map(item),
-    faults.length > MOST_SHOWN && html("li", {}, say(`and ${more} more`, `외 ${more}건`)),
-    Object.keys(answers).length > 0 && html("li", { class: "answers" }, button(say("Choose again", "처음부터 다시 고르기"), () => retry({}), { name: "choose-again" })));
+export function fileErrorList({ name, answers = {} }, fileErrors, retry) {
+  const item = (/** @type {FileError} */ fileError) => html("li", {}, fileErrorText(name, fileError),
+    needsAnswer([fileError]) && html("p", { class: "acts answers" }, controls(fileError, answers, retry)));
+  const hiddenCount = number(fileErrors.length - MAX_SHOWN);
+  return html("ul", { class: "fault" }, fileErrors.slice(0, MAX_SHOWN).map(item),
+    fileErrors.length > MAX_SHOWN && html("li", {}, localize(`and ${hiddenCount} more`, `외 ${hiddenCount}건`)),
+    Object.keys(answers).length > 0 && html("li", { class: "answers" }, button(localize("Choose again", "처음부터 다시 고르기"), () => retry({}), { name: "choose-again" })));
 }
 
 /** What was not used of a table. @param {{lines: number[], columns?: string[]}} [ignored] */
 export function ignoredText({ lines, columns = [] } = { lines: [] }) {
-  const some = (/** @type {(string | number)[]} */ all) => all.slice(0, MOST_SHOWN).join(", ") + (all.length > MOST_SHOWN ? ", …" : "");
+  const truncatedList = (/** @type {(string | number)[]} */ values) => values.slice(0, MAX_SHOWN).join(", ") + (values.length > MAX_SHOWN ? ", …" : "");
   return [
-    lines.length > 0 && say(`line${lines.length > 1 ? "s" : ""} ${some(lines)}`, `${some(lines)}번째 줄`),
-    columns.length > 0 && say(`column${columns.length > 1 ? "s" : ""} ${some(columns)}`, `${some(columns)} 칸`),
+    lines.length > 0 && localize(`line${lines.length > 1 ? "s" : ""} ${truncatedList(lines)}`, `${truncatedList(lines)}번째 줄`),
+    columns.length > 0 && localize(`column${columns.length > 1 ? "s" : ""} ${truncatedList(columns)}`, `${truncatedList(columns)} 칸`),
   ].filter(Boolean).join("; ");
 }
+
+/** @deprecated Use `fileErrorText`. */
+export const faultText = fileErrorText;
+/** @deprecated Use `needsAnswer`. */
+export const isQuestion = needsAnswer;
+/** @deprecated Use `fileErrorList`. */
+export const faultList = fileErrorList;

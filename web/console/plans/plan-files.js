@@ -1,62 +1,65 @@
 // @ts-check
 // Plans for an opening that is published already.
 
-import { Refused } from "../shell/api-client.js";
+import { Refused as ApiError } from "../shell/api-client.js";
 import { base64 } from "../widgets/draft-fields.js";
-import { faultList, faultText, isQuestion } from "./file-errors.js";
+import { faultList as fileErrorList, faultText as fileErrorText, isQuestion as needsAnswer } from "./file-errors.js";
 import { hallOf } from "../hall/hall-drawing.js";
 import { field, html } from "../widgets/markup.js";
-import { say } from "../localization/localization.js";
+import { say as localize } from "../localization/localization.js";
 
 /** @typedef {{seating: any, details: Record<string, any>}} Plan */
 
 /** The editor's file knows no prices and no kinds of seats: what it does not say stays as it was.
  * @param {Plan} plan @param {Plan} old @returns {Plan} */
-function inherit({ seating, details }, old) {
+function inheritDetails({ seating, details }, old) {
   const { byId, categories } = hallOf({ seating });
-  const named = new Set(categories.map((/** @type {{name: string}} */ { name }) => name));
-  const kept = ["category_prices", "seat_prices", "kinds", "blocked", "opens_at"].map((part) => {
-    const still = Object.entries(old.details[part] ?? {}).filter(([name]) => (part === "category_prices" ? named : byId).has(name));
-    return [part, { ...Object.fromEntries(still), ...details[part] }];
+  const categoryNames = new Set(categories.map((/** @type {{name: string}} */ { name }) => name));
+  const inherited = ["category_prices", "seat_prices", "kinds", "blocked", "opens_at"].map((part) => {
+    const remaining = Object.entries(old.details[part] ?? {}).filter(([name]) => (part === "category_prices" ? categoryNames : byId).has(name));
+    return [part, { ...Object.fromEntries(remaining), ...details[part] }];
   });
   /** @type {import("../prices/fares.js").TicketType[]} */
   const oldTypes = old.details.ticket_types ?? [];
   const stillSold = oldTypes
-    .map((type) => ({ ...type, category_prices: Object.fromEntries(Object.entries(type.category_prices ?? {}).filter(([name]) => named.has(name))) }))
-    .filter((type, at) => at === 0 || Object.keys(type.category_prices).length > 0);
+    .map((type) => ({ ...type, category_prices: Object.fromEntries(Object.entries(type.category_prices ?? {}).filter(([name]) => categoryNames.has(name))) }))
+    .filter((type, index) => index === 0 || Object.keys(type.category_prices).length > 0);
   const types = details.ticket_types?.length ? details.ticket_types : stillSold;
-  return { seating, details: { ...old.details, ...details, ...Object.fromEntries(kept), ticket_types: types } };
+  return { seating, details: { ...old.details, ...details, ...Object.fromEntries(inherited), ticket_types: types } };
 }
 
 /** The fields for a plan's files. `read` throws if they have faults, and shows them. Answering a question submits the form again.
  * @param {import("../shell/shell.js").Shell} shell */
-export function planFiles(shell) {
+export function planFileFields(shell) {
   /** @type {import("./file-errors.js").Answers} */
   let answers = {};
-  const shown = html("div", { class: "file-faults", role: "alert" });
-  const forget = () => { answers = {}; shown.replaceChildren(); };
-  const [seating, prices] = [html("input", { type: "file", name: "seating", required: true, onchange: forget }),
-    html("input", { type: "file", name: "prices", onchange: forget })];
+  const errorArea = html("div", { class: "file-faults", role: "alert" });
+  const resetAnswers = () => { answers = {}; errorArea.replaceChildren(); };
+  const [seating, prices] = [html("input", { type: "file", name: "seating", required: true, onchange: resetAnswers }),
+    html("input", { type: "file", name: "prices", onchange: resetAnswers })];
   const currency = html("input", { name: "currency", size: 4, pattern: "[A-Za-z]{3}", placeholder: "KRW" });
   const bytes = (/** @type {HTMLInputElement} */ { files }) => (files?.[0] ? base64(files[0]) : undefined);
   const nameOf = (/** @type {HTMLInputElement} */ { files }) => files?.[0]?.name ?? "";
   return {
     fields: [
-      field(say("The seating plan (CSV, xlsx or pretix JSON)", "좌석 배치도 (CSV, xlsx, pretix JSON)"), seating, "wide"),
-      field(say("A table of prices (optional)", "가격표 (선택)"), prices), field(say("Its currency", "가격표의 통화"), currency), shown,
+      field(localize("The seating plan (CSV, xlsx or pretix JSON)", "좌석 배치도 (CSV, xlsx, pretix JSON)"), seating, "wide"),
+      field(localize("A table of prices (optional)", "가격표 (선택)"), prices), field(localize("Its currency", "가격표의 통화"), currency), errorArea,
     ],
     /** @param {Plan} [old] @returns {Promise<Plan>} */
     async read(old) {
-      /** @type {{plan: Plan, faults: import("./file-errors.js").Fault[]}} */
+      /** @type {{plan: Plan, faults: import("./file-errors.js").FileError[]}} */
       const { plan, faults } = await shell.desk.command("POST", "/v1/plan-checks", {
         plan: await bytes(seating), hall_name: old?.seating.name ?? nameOf(seating).replace(/\.\w+$/, ""),
         prices: await bytes(prices), currency: currency.value.toUpperCase() || undefined, ...answers,
       });
-      shown.replaceChildren();
-      if (faults.length === 0) return old ? inherit(plan, old) : plan;
+      errorArea.replaceChildren();
+      if (faults.length === 0) return old ? inheritDetails(plan, old) : plan;
       const name = nameOf(faults[0].file === "plan" ? seating : prices);
-      shown.append(faultList({ name, answers }, faults, (given) => { answers = given; seating.form?.requestSubmit(); }));
-      throw new Refused(422, { detail: isQuestion(faults) ? say(`There is a question about ${name}.`, `${name} 파일에 확인할 내용이 있습니다`) : faultText(name, faults[0]) });
+      errorArea.append(fileErrorList({ name, answers }, faults, (newAnswers) => { answers = newAnswers; seating.form?.requestSubmit(); }));
+      throw new ApiError(422, { detail: needsAnswer(faults) ? localize(`There is a question about ${name}.`, `${name} 파일에 확인할 내용이 있습니다`) : fileErrorText(name, faults[0]) });
     },
   };
 }
+
+/** @deprecated Use `planFileFields`. */
+export const planFiles = planFileFields;

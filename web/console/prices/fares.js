@@ -1,7 +1,7 @@
 // @ts-check
 // Price lists and ticket types in the console. The fare rules are those of the visitors' pages.
 
-import { number, titled } from "../localization/localization.js";
+import { number, titled as localizedTitle } from "../localization/localization.js";
 import { Fares } from "../../seats/fares.js";
 
 /**
@@ -18,8 +18,8 @@ export function priceListOf({ seating, details: { category_prices = {}, seat_pri
   return { category_prices, seat_prices, ticket_types, categories: new Map(seats.map(({ seat_guid: id, category = "" }) => [id, category])) };
 }
 
-/** A plan's prices with a showing's own. @param {PriceList} plan @param {Prices | null} [own] @returns {PriceList} */
-export const overridden = (plan, own) => ({ categories: plan.categories, ...new Fares(plan, own ?? {}).merged });
+/** A plan's prices with a showing's own. @param {PriceList} plan @param {Prices | null} [overrides] @returns {PriceList} */
+export const withOverrides = (plan, overrides) => ({ categories: plan.categories, ...new Fares(plan, overrides ?? {}).merged });
 
 /** Empty where nothing has a price. @param {PriceList} list */
 export const currencyOf = (list) => [list.category_prices, list.seat_prices, ...list.ticket_types.map((type) => type.category_prices ?? {})]
@@ -32,7 +32,7 @@ export function faresOf(list, seat) {
 }
 
 /** A booking keeps a type that is no longer sold, and then has only its name. @param {TicketType[]} types @param {string} name */
-export const typeTitle = (types, name) => titled({ title: name, titles: types.find((type) => type.name === name)?.titles });
+export const typeTitle = (types, name) => localizedTitle({ title: name, titles: types.find((type) => type.name === name)?.titles });
 
 /** "Adult × 2, Youth"; empty without ticket types. @param {TicketType[]} types @param {{ticket_type?: string | null}[]} places */
 export function typeCounts(types, places) {
@@ -42,3 +42,6 @@ export function typeCounts(types, places) {
     return typeTitle(types, name) + (length > 1 ? ` × ${number(length)}` : "");
   }).join(", ");
 }
+
+/** @deprecated Use `withOverrides`. */
+export const overridden = withOverrides;

@@ -1,56 +1,56 @@
 // @ts-check
 // The editor of ticket types, for a draft's hall and for a showing on sale.
 
-import { amountInput, amountsOf, priceOf, pricesOf } from "./amounts.js";
+import { amountInput, amountsOf as amountTexts, priceOf as parsePrice, pricesOf as parsePrices } from "./amounts.js";
 import { button, field, html } from "../widgets/markup.js";
-import { say } from "../localization/localization.js";
+import { say as localize } from "../localization/localization.js";
 
 /**
  * @typedef {import("./fares.js").TicketType} TicketType
- * @typedef {{name: string, titles: Record<string, string>, amounts: Map<string, string>}} TypedType
+ * @typedef {{name: string, titles: Record<string, string>, amounts: Map<string, string>}} EditableTicketType
  */
 
-const MOST = 20;
-const NAME = { maxlength: 60, size: 12, autocomplete: "off" };
+const MAX_TICKET_TYPES = 20;
+const NAME_ATTRIBUTES = { maxlength: 60, size: 12, autocomplete: "off" };
 
-/** @param {TicketType[]} [types] @returns {TypedType[]} */
-export const typedTypes = (types = []) =>
-  types.map(({ name, titles, category_prices: prices }) => ({ name, titles: { ...titles }, amounts: amountsOf(prices) }));
+/** @param {TicketType[]} [types] @returns {EditableTicketType[]} */
+export const editableTypes = (types = []) =>
+  types.map(({ name, titles, category_prices: prices }) => ({ name, titles: { ...titles }, amounts: amountTexts(prices) }));
 
-/** As the API takes them. @param {TypedType[]} types @param {string} currency @returns {TicketType[]} */
+/** As the API takes them. @param {EditableTicketType[]} types @param {string} currency @returns {TicketType[]} */
 export const ticketTypesOf = (types, currency) => types.map(({ name, titles, amounts }) => ({
   name: name.trim(),
   titles: Object.fromEntries(Object.entries(titles).map(([tag, title]) => [tag, title.trim()]).filter(([, title]) => title)),
-  category_prices: pricesOf(amounts, currency),
+  category_prices: parsePrices(amounts, currency),
 }));
 
-/** The first reason why these types cannot be sold. @param {TypedType[]} types @param {string} currency */
-export function typeFault(types, currency) {
+/** The first reason why these types cannot be sold. @param {EditableTicketType[]} types @param {string} currency */
+export function ticketTypesError(types, currency) {
   const names = types.map(({ name }) => name.trim());
-  if (names.includes("")) return say("A ticket type needs a name", "권종 이름이 필요합니다");
-  const twice = names.find((name, at) => names.indexOf(name) !== at);
-  if (twice) return say(`Two ticket types are called ${twice}`, `같은 이름의 권종이 있습니다: ${twice}`);
+  if (names.includes("")) return localize("A ticket type needs a name", "권종 이름이 필요합니다");
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate) return localize(`Two ticket types are called ${duplicate}`, `같은 이름의 권종이 있습니다: ${duplicate}`);
   const unpriced = types.slice(1).find(({ amounts }) => {
-    const typed = [...amounts.values()].filter((text) => text.trim());
-    return typed.length === 0 || typed.some((text) => !priceOf(text, currency));
+    const filled = [...amounts.values()].filter((text) => text.trim());
+    return filled.length === 0 || filled.some((text) => !parsePrice(text, currency));
   });
-  return unpriced !== undefined && say(`A price for ${unpriced.name} is missing or unclear`, `${unpriced.name}: 빠졌거나 불분명한 가격이 있습니다`);
+  return unpriced !== undefined && localize(`A price for ${unpriced.name} is missing or unclear`, `${unpriced.name}: 빠졌거나 불분명한 가격이 있습니다`);
 }
 
 /**
  * Edits `types` in place, and fires `input` after each change.
- * @param {TypedType[]} types
+ * @param {EditableTicketType[]} types
  * @param {string[]} categories
  * @param {boolean} [keepsDefault] A showing can replace its plan's types, but cannot have none
  */
 export function typesEditor(types, categories, keepsDefault = false) {
   const editor = html("div", { class: "ticket-types" });
 
-  /** @param {() => unknown} change @param {string} focused */
-  const restructure = (change, focused) => () => {
+  /** @param {() => unknown} change @param {string} focusSelector */
+  const restructure = (change, focusSelector) => () => {
     change();
     show();
-    /** @type {HTMLElement | undefined} */ ([...editor.querySelectorAll(focused)].at(-1))?.focus();
+    /** @type {HTMLElement | undefined} */ ([...editor.querySelectorAll(focusSelector)].at(-1))?.focus();
     editor.dispatchEvent(new Event("input", { bubbles: true }));
   };
 
@@ -59,25 +59,30 @@ export function typesEditor(types, categories, keepsDefault = false) {
     types.push({ name: "", titles: {}, amounts: new Map() });
   }
 
-  /** @param {TypedType} type @param {number} at */
-  const part = (type, at) => html("fieldset", { class: "fields" },
-    html("legend", {}, at === 0 ? say("Default type, at the standard prices", "기본 권종, 기본 가격 적용") : say(`Ticket type ${at + 1}`, `권종 ${at + 1}`)),
-    field(say("Name", "이름"), html("input", { name: "type", ...NAME, value: type.name, oninput: ({ target }) => { type.name = target.value; } })),
-    field(say("In Korean (optional)", "한국어 이름 (선택)"),
-      html("input", { name: "type-ko", ...NAME, value: type.titles.ko, oninput: ({ target }) => { type.titles.ko = target.value; } })),
-    at > 0 && categories.map((category) =>
-      field(category, amountInput(type.amounts, category, { name: "type-amount", "data-category": category, placeholder: say("not sold", "미판매") }))),
-    (at > 0 || (types.length === 1 && !keepsDefault))
-      && button(say("Remove", "삭제"), restructure(() => types.splice(at, 1), "[name=add-type]"), { name: "remove-type" }));
+  /** @param {EditableTicketType} type @param {number} index */
+  const typeFieldset = (type, index) => html("fieldset", { class: "fields" },
+    html("legend", {}, index === 0 ? localize("Default type, at the standard prices", "기본 권종, 기본 가격 적용") : localize(`Ticket type ${index + 1}`, `권종 ${index + 1}`)),
+    field(localize("Name", "이름"), html("input", { name: "type", ...NAME_ATTRIBUTES, value: type.name, oninput: ({ target }) => { type.name = target.value; } })),
+    field(localize("In Korean (optional)", "한국어 이름 (선택)"),
+      html("input", { name: "type-ko", ...NAME_ATTRIBUTES, value: type.titles.ko, oninput: ({ target }) => { type.titles.ko = target.value; } })),
+    index > 0 && categories.map((category) =>
+      field(category, amountInput(type.amounts, category, { name: "type-amount", "data-category": category, placeholder: localize("not sold", "미판매") }))),
+    (index > 0 || (types.length === 1 && !keepsDefault))
+      && button(localize("Remove", "삭제"), restructure(() => types.splice(index, 1), "[name=add-type]"), { name: "remove-type" }));
 
   function show() {
-    const more = button(say("Add a ticket type", "권종 추가"), restructure(add, "[name=type]"),
-      { name: "add-type", disabled: types.length >= MOST || categories.length === 0 });
-    editor.replaceChildren(...types.map(part), html("p", {}, more, " ", html("small", {}, categories.length > 0
-      ? say("Such as youth or senior. Buyers choose one for each seat.", "청소년, 경로 등. 좌석마다 권종을 고릅니다.")
-      : say("Ticket types need seat categories.", "권종을 쓰려면 좌석 등급이 필요합니다."))));
+    const addButton = button(localize("Add a ticket type", "권종 추가"), restructure(add, "[name=type]"),
+      { name: "add-type", disabled: types.length >= MAX_TICKET_TYPES || categories.length === 0 });
+    editor.replaceChildren(...types.map(typeFieldset), html("p", {}, addButton, " ", html("small", {}, categories.length > 0
+      ? localize("Such as youth or senior. Buyers choose one for each seat.", "청소년, 경로 등. 좌석마다 권종을 고릅니다.")
+      : localize("Ticket types need seat categories.", "권종을 쓰려면 좌석 등급이 필요합니다."))));
   }
 
   show();
   return editor;
 }
+
+/** @deprecated Use `editableTypes`. */
+export const typedTypes = editableTypes;
+/** @deprecated Use `ticketTypesError`. */
+export const typeFault = ticketTypesError;

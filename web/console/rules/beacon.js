@@ -1,7 +1,7 @@
 // @ts-check
 // drand's quicknet, the public randomness beacon that a draw can wait for.
 
-const CHAIN = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
+const CHAIN_HASH = "52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971";
 /** When round 1 was published. */
 const GENESIS_MS = 1_692_803_367_000;
 const PERIOD_MS = 3_000;
@@ -15,4 +15,4 @@ export function beaconAfter(opensMs) {
 }
 
 /** @param {number} round */
-export const relayUrl = (round) => `https://api.drand.sh/${CHAIN}/public/${round}`;
+export const relayUrl = (round) => `https://api.drand.sh/${CHAIN_HASH}/public/${round}`;

@@ -2,7 +2,7 @@
 // Rules that depend on each other, so that the console sends only policies that the API accepts.
 
 import { allRules } from "./rule-meanings.js";
-import { say } from "../localization/localization.js";
+import { say as localize } from "../localization/localization.js";
 
 /** @typedef {Record<string, any>} Policy */
 
@@ -12,12 +12,12 @@ const [MAX_GROUPS, MAX_GROUP_LENGTH] = [32, 64];
 const inactiveRules = (policy) => allRules().filter(({ needs }) => needs && !needs(policy));
 
 /** The policy with its inactive rules turned off. @param {Policy} policy @returns {Policy} */
-export const consistent = (policy) => ({ ...policy, ...Object.fromEntries(inactiveRules(policy).map(({ name, usual }) => [name, usual])) });
+export const withoutInactiveRules = (policy) => ({ ...policy, ...Object.fromEntries(inactiveRules(policy).map(({ name, usual }) => [name, usual])) });
 
 /** What to send for the edited rules, including the rules that they turn off. @param {Policy} current @param {Policy} edits */
 export function policyPatch(current, edits) {
-  const wanted = Object.entries(consistent({ ...current, ...edits }));
-  return Object.fromEntries(wanted.filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(current[name])));
+  const entries = Object.entries(withoutInactiveRules({ ...current, ...edits }));
+  return Object.fromEntries(entries.filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(current[name])));
 }
 
 /** The fields keep their values, which apply again once the needed rule is back on. @param {Element} fields @param {Policy} policy */
@@ -27,12 +27,19 @@ export function disableInactive(fields, policy) {
 }
 
 /** @param {string[]} groups */
-export const groupsFault = (groups) => (groups.length > MAX_GROUPS || groups.some((group) => group.length > MAX_GROUP_LENGTH)) && say(
+export const groupsError = (groups) => (groups.length > MAX_GROUPS || groups.some((group) => group.length > MAX_GROUP_LENGTH)) && localize(
   `At most ${MAX_GROUPS} groups, of up to ${MAX_GROUP_LENGTH} characters each`, `그룹은 ${MAX_GROUPS}개까지, 이름은 ${MAX_GROUP_LENGTH}자까지입니다`);
 
 /** What the API would refuse in a consistent policy. @param {Policy} policy */
-export const policyFaults = ({ max_per_source: inLobby, max_per_source_after_draw: afterDraw, groups }) => [
-  afterDraw !== null && afterDraw < inLobby && say(
+export const policyErrors = ({ max_per_source: inLobby, max_per_source_after_draw: afterDraw, groups }) => [
+  afterDraw !== null && afterDraw < inLobby && localize(
     `The limit per address after the draw must be at least ${inLobby}, or empty`, `추첨 후 주소당 한도는 ${inLobby} 이상이거나 비워야 합니다`),
-  groupsFault(groups),
+  groupsError(groups),
 ].filter((text) => text !== false);
+
+/** @deprecated Use `withoutInactiveRules`. */
+export const consistent = withoutInactiveRules;
+/** @deprecated Use `groupsError`. */
+export const groupsFault = groupsError;
+/** @deprecated Use `policyErrors`. */
+export const policyFaults = policyErrors;

@@ -2,20 +2,20 @@
 // @served-as desk.js
 // The requests of staff. The key is never in a URL, and never on the page.
 
-import { inKorean } from "../localization/problems.js";
-import { say } from "../localization/localization.js";
+import { inKorean as koreanMessage } from "../localization/problems.js";
+import { say as localize } from "../localization/localization.js";
 import { uuid } from "../../shared/digest.js";
-import { within } from "../../shared/session.js";
+import { within as timeoutSignal } from "../../shared/session.js";
 
 const TIMEOUT_MS = 15_000;
 /** The list of a stadium is long. */
 const FILE_TIMEOUT_MS = 120_000;
 /** As long as usher works on an extract. */
 const LARGE_FILE_TIMEOUT_MS = 3_600_000;
-const TRIES = 3;
+const MAX_ATTEMPTS = 3;
 
 /** An answer that is no success; `status` 0 when nobody answered. */
-export class Refused extends Error {
+export class ApiError extends Error {
   /** @param {number} status @param {Record<string, any> | null} [document] */
   constructor(status, document) {
     super(document?.title ?? "no answer");
@@ -24,25 +24,25 @@ export class Refused extends Error {
   }
 }
 
-/** @param {Refused} refused */
-export function explained({ status, document }) {
+/** @param {ApiError} error */
+export function errorMessage({ status, document }) {
   if (status === 401 || document.type === "urn:usher:problem:forbidden") {
-    return say("This key is not known, or may not do this.", "알 수 없는 키이거나 권한이 없습니다.");
+    return localize("This key is not known, or may not do this.", "알 수 없는 키이거나 권한이 없습니다.");
   }
   const cause = [document.title, document.detail].filter(Boolean).join(": ");
-  if (status === 0 || status >= 500) return say(`The service does not answer. ${cause}`.trim(), "서비스가 응답하지 않습니다.");
-  return say(cause || `HTTP ${status}`, inKorean(document));
+  if (status === 0 || status >= 500) return localize(`The service does not answer. ${cause}`.trim(), "서비스가 응답하지 않습니다.");
+  return localize(cause || `HTTP ${status}`, koreanMessage(document));
 }
 
-/** For `catch`, where the rest goes on without an answer. @param {unknown} fault */
-export function without(fault) {
-  if (fault instanceof Refused) return null;
-  throw fault;
+/** For `catch`, where the rest goes on without an answer. @param {unknown} error */
+export function ignoreApiError(error) {
+  if (error instanceof ApiError) return null;
+  throw error;
 }
 
-const lost = () => { throw new Refused(0); };
+const throwNetworkError = () => { throw new ApiError(0); };
 
-export class Desk {
+export class ApiClient {
   #key;
 
   /** @param {string} key */
@@ -54,31 +54,31 @@ export class Desk {
   read(url) { return this.request("GET", url); }
 
   /** A file, whole. @param {string} url @returns {Promise<Blob>} */
-  async file(url) { return (await this.#fetch("GET", url, undefined, within(FILE_TIMEOUT_MS))).blob().catch(lost); }
+  async file(url) { return (await this.#fetch("GET", url, undefined, timeoutSignal(FILE_TIMEOUT_MS))).blob().catch(throwNetworkError); }
 
   /** A file that usher makes on request. @param {string} url @returns {Promise<Blob>} */
-  async largeFile(url) { return (await this.stream(url, undefined, within(LARGE_FILE_TIMEOUT_MS))).blob().catch(lost); }
+  async largeFile(url) { return (await this.stream(url, undefined, timeoutSignal(LARGE_FILE_TIMEOUT_MS))).blob().catch(throwNetworkError); }
 
   /** A command with an id of its own: sent again, it has no second effect.
    * @param {string} method @param {string} url @param {unknown} [body] */
   async command(method, url, body) {
     const id = uuid();
-    for (let turn = 1; ; turn++) {
+    for (let attempt = 1; ; attempt++) {
       try {
         return await this.request(method, url, body, { id });
-      } catch (refused) {
-        const passing = refused instanceof Refused && [0, 503].includes(refused.status);
-        if (!passing || turn === TRIES) throw refused;
-        await new Promise((done) => setTimeout(done, turn * 1_000));
+      } catch (error) {
+        const isRetryable = error instanceof ApiError && [0, 503].includes(error.status);
+        if (!isRetryable || attempt === MAX_ATTEMPTS) throw error;
+        await new Promise((resolve) => setTimeout(resolve, attempt * 1_000));
       }
     }
   }
 
   /** One try.
-   * @param {string} method @param {string} url @param {unknown} [body] @param {{id?: string, timeoutMs?: number}} [how]
+   * @param {string} method @param {string} url @param {unknown} [body] @param {{id?: string, timeoutMs?: number}} [options]
    * @returns {Promise<any>} */
   async request(method, url, body, { id, timeoutMs = TIMEOUT_MS } = {}) {
-    return (await this.#fetch(method, url, body, within(timeoutMs), id)).json().catch(lost);
+    return (await this.#fetch(method, url, body, timeoutSignal(timeoutMs), id)).json().catch(throwNetworkError);
   }
 
   /** An answer that is read while it comes. @param {string} url @param {unknown} body @param {AbortSignal} signal */
@@ -92,8 +92,18 @@ export class Desk {
     const options = { method, headers, signal, cache: "no-store", credentials: "omit" };
     if (id) headers["idempotency-key"] = id;
     if (body !== undefined) [headers["content-type"], options.body] = ["application/json", JSON.stringify(body)];
-    const answer = await fetch(url, options).catch(lost);
-    if (!answer.ok) throw new Refused(answer.status, await answer.json().catch(() => null));
-    return answer;
+    const response = await fetch(url, options).catch(throwNetworkError);
+    if (!response.ok) throw new ApiError(response.status, await response.json().catch(() => null));
+    return response;
   }
 }
+
+/** @deprecated Use `ApiError`. */
+export const Refused = ApiError;
+/** @typedef {ApiError} Refused */
+/** @deprecated Use `errorMessage`. */
+export const explained = errorMessage;
+/** @deprecated Use `ignoreApiError`. */
+export const without = ignoreApiError;
+/** @deprecated Use `ApiClient`. */
+export const Desk = ApiClient;

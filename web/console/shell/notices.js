@@ -3,8 +3,11 @@
 
 import { byId, html, redraw } from "../widgets/markup.js";
 
-/** @param {"answer" | "trouble"} place @param {string} text Empty: nothing more */
-export function notice(place, text, refused = place === "trouble") {
-  byId(place).classList.toggle("refused", refused && text !== "");
-  redraw(byId(place), text && html("span", {}, text));
+/** @param {"answer" | "trouble"} elementId @param {string} text Empty: nothing more */
+export function showNotice(elementId, text, isError = elementId === "trouble") {
+  byId(elementId).classList.toggle("refused", isError && text !== "");
+  redraw(byId(elementId), text && html("span", {}, text));
 }
+
+/** @deprecated Use `showNotice`. */
+export const notice = showNotice;

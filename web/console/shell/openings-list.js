@@ -2,7 +2,7 @@
 // The openings that a key may choose from: those that are on or to come, and the closed
 // ones a page at a time, when somebody asks for them.
 
-import { current, page } from "../../shared/listing.js";
+import { current as fetchCurrentOpenings, page as fetchOpeningsPage } from "../../shared/listing.js";
 
 /** @typedef {import("./shell.js").Status} Status */
 
@@ -12,11 +12,11 @@ export class OpeningsList {
   hasMore = true;
   #shell;
   /** @type {Map<string, Status>} */
-  #known = new Map();
+  #statusById = new Map();
   /** @type {string | null} */
   #cursor = null;
-  #due = 0;
-  #reading = Promise.resolve();
+  #nextReadAt = 0;
+  #pendingRead = Promise.resolve();
 
   /** @param {import("./shell.js").Shell} shell */
   constructor(shell) {
@@ -26,33 +26,33 @@ export class OpeningsList {
   /** @returns {Status[]} */
   get all() {
     const { isLoaded, status, me: { prefixes } } = this.#shell;
-    const known = isLoaded ? new Map(this.#known).set(status.opening, status) : this.#known;
-    return [...known.values()].filter(({ opening }) => prefixes.length === 0 || prefixes.some((prefix) => opening.startsWith(prefix)));
+    const statusById = isLoaded ? new Map(this.#statusById).set(status.opening, status) : this.#statusById;
+    return [...statusById.values()].filter(({ opening }) => prefixes.length === 0 || prefixes.some((prefix) => opening.startsWith(prefix)));
   }
 
-  #ask = (/** @type {string} */ url) => this.#shell.desk.read(`${url}&rehearsals=true`);
+  #fetchPage = (/** @type {string} */ url) => this.#shell.desk.read(`${url}&rehearsals=true`);
 
-  /** @param {import("../../shared/listing.js").Listed[]} listed */
-  #take(listed) {
-    for (const one of listed) this.#known.set(one.opening, /** @type {Status} */ (one));
+  /** @param {import("../../shared/listing.js").Listed[]} statuses */
+  #store(statuses) {
+    for (const status of statuses) this.#statusById.set(status.opening, /** @type {Status} */ (status));
   }
 
   look() {
-    if (Date.now() < this.#due) return this.#reading;
-    this.#due = Date.now() + READ_EVERY_MS;
-    this.#reading = current(this.#ask).then((listed) => {
+    if (Date.now() < this.#nextReadAt) return this.#pendingRead;
+    this.#nextReadAt = Date.now() + READ_EVERY_MS;
+    this.#pendingRead = fetchCurrentOpenings(this.#fetchPage).then((statuses) => {
       // What is not among them any more has closed.
-      this.#known.forEach((one) => { one.state = "closed"; });
-      this.#take(listed);
+      this.#statusById.forEach((status) => { status.state = "closed"; });
+      this.#store(statuses);
     });
-    this.#reading.catch(() => { this.#due = 0; });
-    return this.#reading;
+    this.#pendingRead.catch(() => { this.#nextReadAt = 0; });
+    return this.#pendingRead;
   }
 
   /** The next page of those that are closed. */
   async more() {
-    const { openings, next } = await page(this.#ask, { closed: true, cursor: this.#cursor });
-    this.#take(openings);
+    const { openings, next } = await fetchOpeningsPage(this.#fetchPage, { closed: true, cursor: this.#cursor });
+    this.#store(openings);
     [this.#cursor, this.hasMore] = [next, Boolean(next)];
   }
 
@@ -61,7 +61,7 @@ export class OpeningsList {
   async first() {
     await this.look();
     if (this.all.length === 0 && this.hasMore) await this.more();
-    const away = (/** @type {Status} */ { opens_at: opens }) => Math.abs(Date.parse(opens) - Date.now());
-    return this.all.sort((a, b) => Number(a.rehearsal ?? false) - Number(b.rehearsal ?? false) || away(a) - away(b))[0]?.opening ?? "";
+    const distanceFromNowMs = (/** @type {Status} */ { opens_at: opensAt }) => Math.abs(Date.parse(opensAt) - Date.now());
+    return this.all.sort((a, b) => Number(a.rehearsal ?? false) - Number(b.rehearsal ?? false) || distanceFromNowMs(a) - distanceFromNowMs(b))[0]?.opening ?? "";
   }
 }

@@ -3,24 +3,27 @@
 // The little that outlasts a reload. A browser may refuse to keep it: then it is asked for again.
 
 /** @param {() => Storage} storage @param {string} name */
-function remembered(storage, name) {
-  /** @param {() => any} act */
-  const tried = (act) => {
+function storedSetting(storage, name) {
+  /** @param {() => any} action */
+  const tryOrNull = (action) => {
     try {
-      return act();
+      return action();
     } catch {
       return null;
     }
   };
   return {
-    read: () => tried(() => JSON.parse(storage().getItem(name) ?? "null")),
-    keep: (/** @type {unknown} */ value) => tried(() => storage().setItem(name, JSON.stringify(value))),
-    forget: () => tried(() => storage().removeItem(name)),
+    read: () => tryOrNull(() => JSON.parse(storage().getItem(name) ?? "null")),
+    keep: (/** @type {unknown} */ value) => tryOrNull(() => storage().setItem(name, JSON.stringify(value))),
+    forget: () => tryOrNull(() => storage().removeItem(name)),
   };
 }
 
-export const theme = remembered(() => localStorage, "usher:theme");
+export const theme = storedSetting(() => localStorage, "usher:theme");
 
 /** A door's key and opening, until its tab is closed: without a network nobody could sign in
  * again. No other key is kept anywhere. */
-export const doorShift = remembered(() => sessionStorage, "usher:door-shift");
+export const doorSession = storedSetting(() => sessionStorage, "usher:door-shift");
+
+/** @deprecated Use `doorSession`. */
+export const doorShift = doorSession;

@@ -2,37 +2,37 @@
 // What every screen stands on: who is signed in, the chosen opening, the address, and the
 // beat in which all is looked at again.
 
-import { Refused, explained } from "./api-client.js";
-import { showDock } from "./footer.js";
-import { overridden, priceListOf } from "../prices/fares.js";
+import { Refused as ApiError, explained as errorMessage } from "./api-client.js";
+import { showDock as renderFooter } from "./footer.js";
+import { overridden as withOverrides, priceListOf } from "../prices/fares.js";
 import { hallOf } from "../hall/hall-drawing.js";
-import { showLine } from "./status-banner.js";
+import { showLine as renderBanner } from "./status-banner.js";
 import { byId, html, saveFile } from "../widgets/markup.js";
-import { notice } from "./notices.js";
+import { notice as showNotice } from "./notices.js";
 import { OpeningsList } from "./openings-list.js";
-import { doorShift } from "./saved-settings.js";
-import { say } from "../localization/localization.js";
+import { doorShift as doorSession } from "./saved-settings.js";
+import { say as localize } from "../localization/localization.js";
 import { SCREENS } from "../screens.js";
-import { showTop } from "./header.js";
-import { Watch } from "../monitoring/sale-monitor.js";
+import { showTop as renderHeader } from "./header.js";
+import { Watch as SaleMonitor } from "../monitoring/sale-monitor.js";
 
 /**
  * @typedef {import("../../../client/schema.js").components["schemas"]} Schemas
  * @typedef {Schemas["StatusDocument"]} Status
  * @typedef {Schemas["ShowingDocument"]} Showing
- * @typedef {Record<string, string | number | boolean | null | undefined>} Asked
+ * @typedef {Record<string, string | number | boolean | null | undefined>} QueryParams
  */
 
-const LOOK_EVERY_MS = 2_000;
+const REFRESH_EVERY_MS = 2_000;
 /** Views are asked to have a command for so long: one that is stuck shows old figures, not none. */
-const FRESH_MS = 15_000;
+const READ_YOUR_WRITES_MS = 15_000;
 /** Paths that read history or analytics. Waiting for a command is pointless while those views are deferred. */
-const DEFERRABLE = /^\/(report|visitors|tickets\/\w+\/history)$/;
+const DEFERRABLE_PATHS = /^\/(report|visitors|tickets\/\w+\/history)$/;
 
-/** @param {Asked} asked */
-function query(asked) {
-  const given = Object.entries(asked).filter(([, value]) => (value ?? "") !== "");
-  return given.length > 0 ? `?${new URLSearchParams(given.map(([name, value]) => [name, String(value)]))}` : "";
+/** @param {QueryParams} params */
+function queryString(params) {
+  const entries = Object.entries(params).filter(([, value]) => (value ?? "") !== "");
+  return entries.length > 0 ? `?${new URLSearchParams(entries.map(([name, value]) => [name, String(value)]))}` : "";
 }
 
 export class Shell {
@@ -46,20 +46,20 @@ export class Shell {
   search = "";
   /** Why the next command is given, where it has no reason of its own. */
   reason = "";
-  watch = new Watch(this);
+  watch = new SaleMonitor(this);
   list = new OpeningsList(this);
   /** @type {Status | null} */
   #status = null;
   /** @type {Map<string, Promise<{hall: import("../../seats/hall.js").Hall, prices: import("../prices/fares.js").PriceList}>>} */
   #plans = new Map();
-  #seen = { opening: "", asOf: "", until: 0 };
+  #lastCommand = { opening: "", asOf: "", until: 0 };
   /** One stay on a screen; its looks follow each other, so that an old answer never wins.
    * @type {{mounted: import("../screens.js").Mounted | null, looking: Promise<void>}} */
-  #stay = { mounted: null, looking: Promise.resolve() };
+  #activeScreen = { mounted: null, looking: Promise.resolve() };
 
-  /** @param {import("./api-client.js").Desk} desk @param {{name: string, role: string, may: string[], prefixes: string[]}} me */
-  constructor(desk, me) {
-    this.desk = desk;
+  /** @param {import("./api-client.js").ApiClient} api @param {{name: string, role: string, may: string[], prefixes: string[]}} me */
+  constructor(api, me) {
+    this.desk = api;
     this.me = me;
   }
 
@@ -70,12 +70,12 @@ export class Shell {
   /** The venue's time zone, where its showings name one. */
   get zone() { return this.showings.find(({ time_zone: zone }) => zone)?.time_zone ?? undefined; }
   now() { return Date.now() + this.watch.serverAheadMs; }
-  /** @param {string} right */
-  may(right) { return this.me.may.includes(right); }
+  /** @param {string} permission */
+  may(permission) { return this.me.may.includes(permission); }
 
   async start() {
     addEventListener("popstate", () => this.mount());
-    document.addEventListener("click", (event) => this.#follow(event));
+    document.addEventListener("click", (event) => this.#handleClick(event));
     document.addEventListener("keydown", ({ key }) => {
       if (key !== "Escape") return;
       byId("opening-menu").removeAttribute("open");
@@ -83,30 +83,30 @@ export class Shell {
     });
     await this.mount();
     for (;;) {
-      await new Promise((done) => setTimeout(done, LOOK_EVERY_MS));
+      await new Promise((resolve) => setTimeout(resolve, REFRESH_EVERY_MS));
       if (document.visibilityState === "visible") await this.refresh();
     }
   }
 
   // --- the address -------------------------------------------------------------
 
-  /** @param {string} screen @param {Asked} [asked] */
-  link(screen, asked = {}) { return `/console${query({ screen, opening: this.opening, ...asked })}`; }
+  /** @param {string} screen @param {QueryParams} [params] */
+  link(screen, params = {}) { return `/console${queryString({ screen, opening: this.opening, ...params })}`; }
 
-  /** @param {string} screen @param {Asked} [asked] */
-  go(screen, asked) {
-    history.pushState(null, "", this.link(screen, asked));
+  /** @param {string} screen @param {QueryParams} [params] */
+  go(screen, params) {
+    history.pushState(null, "", this.link(screen, params));
     return this.mount();
   }
 
   /** A reload would lose the key. @param {MouseEvent} event */
-  #follow(event) {
+  #handleClick(event) {
     const link = event.target instanceof Element ? event.target.closest("a") : null;
     const menu = byId("opening-menu");
     if (link && menu.contains(link)) menu.querySelector("summary")?.focus();
     if (link || !event.composedPath().includes(menu)) menu.removeAttribute("open");
-    const isOwn = link?.origin === location.origin && link.pathname === "/console";
-    if (!isOwn || event.defaultPrevented || event.ctrlKey || event.metaKey) return;
+    const isConsoleLink = link?.origin === location.origin && link.pathname === "/console";
+    if (!isConsoleLink || event.defaultPrevented || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     this.tell("");
     history.pushState(null, "", link.href);
@@ -115,25 +115,25 @@ export class Shell {
 
   /** Shows the screen that the address names. */
   mount() {
-    this.#stay.mounted?.leave?.();
+    this.#activeScreen.mounted?.leave?.();
     // A question was about what is left now.
     document.querySelector("dialog")?.close();
-    this.#stay = { mounted: null, looking: Promise.resolve() };
+    this.#activeScreen = { mounted: null, looking: Promise.resolve() };
     this.asked = new URLSearchParams(location.search);
     const allowed = [...SCREENS].filter(([, { right }]) => this.may(right)).map(([name]) => name);
     this.screen = allowed.find((name) => name === this.asked.get("screen")) ?? allowed[0];
-    this.#choose(this.asked.get("opening") ?? this.opening);
+    this.#selectOpening(this.asked.get("opening") ?? this.opening);
     byId("main").replaceChildren();
-    this.#showFrame();
+    this.#renderFrame();
     return this.refresh();
   }
 
   /** @param {string} opening */
-  #choose(opening) {
+  #selectOpening(opening) {
     if (opening === this.opening) return;
-    const kept = doorShift.read();
-    [this.#status, this.showings] = kept?.status?.opening === opening ? [kept.status, kept.showings] : [null, []];
-    [this.opening, this.reason, this.search, this.#plans, this.watch] = [opening, "", "", new Map(), new Watch(this)];
+    const savedSession = doorSession.read();
+    [this.#status, this.showings] = savedSession?.status?.opening === opening ? [savedSession.status, savedSession.showings] : [null, []];
+    [this.opening, this.reason, this.search, this.#plans, this.watch] = [opening, "", "", new Map(), new SaleMonitor(this)];
     history.replaceState(null, "", this.link(this.screen, { ...Object.fromEntries(this.asked), opening }));
   }
 
@@ -141,110 +141,110 @@ export class Shell {
 
   /** Looks at everything again; what could not be mounted is tried again. */
   refresh() {
-    const stay = this.#stay;
-    const look = async () => {
-      if (stay !== this.#stay) return;
-      const parts = await Promise.allSettled([this.list.look(), this.#lookAtOpening()]);
-      if (stay !== this.#stay) return;
-      this.#showFrame();
-      parts.push(...await Promise.allSettled([this.#showScreen()]));
-      if (stay === this.#stay) this.#report(parts.flatMap((part) => (part.status === "rejected" ? [part.reason] : [])));
+    const activeScreen = this.#activeScreen;
+    const reload = async () => {
+      if (activeScreen !== this.#activeScreen) return;
+      const results = await Promise.allSettled([this.list.look(), this.#refreshOpening()]);
+      if (activeScreen !== this.#activeScreen) return;
+      this.#renderFrame();
+      results.push(...await Promise.allSettled([this.#showScreen()]));
+      if (activeScreen === this.#activeScreen) this.#reportErrors(results.flatMap((result) => (result.status === "rejected" ? [result.reason] : [])));
     };
     // What is known already is shown at once, also without a network.
-    const begin = () => (stay === this.#stay && !stay.mounted && this.isLoaded ? this.#showScreen() : undefined);
-    stay.looking = stay.looking.then(begin).catch((fault) => this.#report([fault])).then(look).catch(reportError);
-    return stay.looking;
+    const renderCached = () => (activeScreen === this.#activeScreen && !activeScreen.mounted && this.isLoaded ? this.#showScreen() : undefined);
+    activeScreen.looking = activeScreen.looking.then(renderCached).catch((error) => this.#reportErrors([error])).then(reload).catch(reportError);
+    return activeScreen.looking;
   }
 
-  async #lookAtOpening() {
+  async #refreshOpening() {
     if (!this.opening) {
       const first = await this.list.first();
-      if (!this.opening) this.#choose(first);
+      if (!this.opening) this.#selectOpening(first);
     }
     if (!this.opening) return;
     const { watch } = this;
     try {
       const status = await this.fresh("", { compact: true });
       if (watch !== this.watch) return;
-      const isKnown = status.showings_version === this.#status?.showings_version;
-      const { showings } = isKnown ? this : await this.read("/showings", { after: status.as_of });
+      const hasCurrentShowings = status.showings_version === this.#status?.showings_version;
+      const { showings } = hasCurrentShowings ? this : await this.read("/showings", { after: status.as_of });
       if (watch !== this.watch) return;
-      if (!isKnown) this.showings = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
+      if (!hasCurrentShowings) this.showings = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
       this.#status = status;
-      if (doorShift.read()) doorShift.keep({ ...doorShift.read(), status, showings: this.showings });
+      if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings: this.showings });
       if (this.may("see") && this.screen !== "door") await watch.look(status);
       watch.unheardSince = null;
-    } catch (fault) {
+    } catch (error) {
       watch.unheardSince ??= this.now();
-      throw fault;
+      throw error;
     }
   }
 
   async #showScreen() {
-    const [stay, screen] = [this.#stay, SCREENS.get(this.screen)];
+    const [activeScreen, screen] = [this.#activeScreen, SCREENS.get(this.screen)];
     if (!screen) return;
     if (!this.isLoaded && !screen.anyOpening) return this.#showNoOpening();
-    if (!stay.mounted) {
-      const { mount } = await screen.load().catch((fault) => { throw fault instanceof TypeError ? new Refused(0) : fault; });
-      if (stay !== this.#stay) return;
+    if (!activeScreen.mounted) {
+      const { mount } = await screen.load().catch((error) => { throw error instanceof TypeError ? new ApiError(0) : error; });
+      if (activeScreen !== this.#activeScreen) return;
       const section = html("section", { id: this.screen });
       byId("main").replaceChildren(section);
-      stay.mounted = await mount(section, this) ?? {};
-      if (stay !== this.#stay) return void stay.mounted.leave?.();
+      activeScreen.mounted = await mount(section, this) ?? {};
+      if (activeScreen !== this.#activeScreen) return void activeScreen.mounted.leave?.();
     }
-    await stay.mounted.refresh?.();
+    await activeScreen.mounted.refresh?.();
   }
 
   #showNoOpening() {
     if (byId("main").hasChildNodes()) return;
-    const make = html("a", { class: "button main", href: this.link("new-opening") }, say("Make a new opening", "새 티켓 오픈 만들기"));
+    const createLink = html("a", { class: "button main", href: this.link("new-opening") }, localize("Make a new opening", "새 티켓 오픈 만들기"));
     byId("main").append(html("section", { id: "nothing" },
-      html("h2", {}, say("There is no opening to show.", "표시할 티켓 오픈이 없습니다.")), this.may("manage") && html("p", {}, make)));
+      html("h2", {}, localize("There is no opening to show.", "표시할 티켓 오픈이 없습니다.")), this.may("manage") && html("p", {}, createLink)));
   }
 
-  #showFrame() {
+  #renderFrame() {
     const { body } = document;
-    const isWatched = this.isLoaded && this.may("see");
-    body.dataset.hide = isWatched ? SCREENS.get(this.screen)?.hides ?? "" : "call dock";
+    const isMonitored = this.isLoaded && this.may("see");
+    body.dataset.hide = isMonitored ? SCREENS.get(this.screen)?.hides ?? "" : "call dock";
     body.dataset.state = this.#status?.state ?? "";
     body.toggleAttribute("data-wall", this.asked.has("wall"));
     body.toggleAttribute("data-rehearsal", Boolean(this.#status?.rehearsal));
-    showTop(this);
-    if (!isWatched) return;
-    showLine(this);
-    showDock(this);
+    renderHeader(this);
+    if (!isMonitored) return;
+    renderBanner(this);
+    renderFooter(this);
   }
 
-  /** @param {unknown[]} faults */
-  #report(faults) {
-    faults.filter((fault) => !(fault instanceof Refused)).forEach((fault) => reportError(fault));
-    const refused = faults.find((fault) => fault instanceof Refused);
-    if (refused?.status === 401) doorShift.forget();
+  /** @param {unknown[]} errors */
+  #reportErrors(errors) {
+    errors.filter((error) => !(error instanceof ApiError)).forEach((error) => reportError(error));
+    const apiError = errors.find((error) => error instanceof ApiError);
+    if (apiError?.status === 401) doorSession.forget();
     // A door goes on without a network, and says so itself.
-    const isExpected = this.screen === "door" && this.isLoaded && refused?.status === 0;
-    notice("trouble", refused && !isExpected ? explained(refused) : "");
+    const isExpected = this.screen === "door" && this.isLoaded && apiError?.status === 0;
+    showNotice("trouble", apiError && !isExpected ? errorMessage(apiError) : "");
   }
 
   // --- the chosen opening ------------------------------------------------------
 
-  /** @param {string} path May have a query of its own @param {Asked} asked */
-  #url(path, asked) {
-    return `/v1/openings/${encodeURIComponent(this.opening)}${path}${query(asked).replace("?", path.includes("?") ? "&" : "?")}`;
+  /** @param {string} path May have a query of its own @param {QueryParams} params */
+  #url(path, params) {
+    return `/v1/openings/${encodeURIComponent(this.opening)}${path}${queryString(params).replace("?", path.includes("?") ? "&" : "?")}`;
   }
 
-  /** @param {string} path @param {Asked} [asked] */
-  read(path, asked = {}) { return this.desk.read(this.#url(path, asked)); }
+  /** @param {string} path @param {QueryParams} [params] */
+  read(path, params = {}) { return this.desk.read(this.#url(path, params)); }
 
-  /** The same of a view that has the last command. @param {string} path @param {Asked} [asked] */
-  fresh(path, asked = {}) {
-    const { opening, asOf, until } = this.#seen;
-    const isDeferred = DEFERRABLE.test(path) && Object.values(this.watch.views).some((view) => view.deferred);
-    return this.read(path, { after: opening === this.opening && Date.now() < until && !isDeferred ? asOf : null, ...asked });
+  /** The same of a view that has the last command. @param {string} path @param {QueryParams} [params] */
+  fresh(path, params = {}) {
+    const { opening, asOf, until } = this.#lastCommand;
+    const isDeferred = DEFERRABLE_PATHS.test(path) && Object.values(this.watch.views).some((view) => view.deferred);
+    return this.read(path, { after: opening === this.opening && Date.now() < until && !isDeferred ? asOf : null, ...params });
   }
 
   /** A command was taken. @param {string} opening @param {string} asOf */
   saw(opening, asOf) {
-    this.#seen = { opening, asOf, until: Date.now() + FRESH_MS };
+    this.#lastCommand = { opening, asOf, until: Date.now() + READ_YOUR_WRITES_MS };
     this.watch.hurry();
   }
 
@@ -252,7 +252,7 @@ export class Shell {
   plan(name) {
     const plans = this.#plans;
     const plan = plans.get(name) ?? this.desk.file(this.#url(`/plans/${name}`, { after: this.status.as_of }))
-      .then(async (file) => JSON.parse(await file.text())).then((read) => ({ hall: hallOf(read), prices: priceListOf(read) }));
+      .then(async (file) => JSON.parse(await file.text())).then((planDocument) => ({ hall: hallOf(planDocument), prices: priceListOf(planDocument) }));
     plans.set(name, plan);
     plan.catch(() => plans.delete(name));
     return plan;
@@ -262,41 +262,41 @@ export class Shell {
   async hall(plan) { return (await this.plan(plan)).hall; }
 
   /** The ticket types of a hold's or booking's showing. Its plan is loaded only if a seat has a type.
-   * @param {{showing: string, places: import("../localization/localization.js").Place[]}} seated */
+   * @param {{showing: string, places: import("../localization/localization.js").Place[]}} holdOrBooking */
   async ticketTypes({ showing, places }) {
-    const found = places.some((place) => place.ticket_type) && this.showings.find((one) => one.showing === showing);
-    return found ? overridden((await this.plan(found.plan)).prices, found.prices).ticket_types : [];
+    const match = places.some((place) => place.ticket_type) && this.showings.find((candidate) => candidate.showing === showing);
+    return match ? withOverrides((await this.plan(match.plan)).prices, match.prices).ticket_types : [];
   }
 
-  /** @param {string} path @param {Asked} asked @param {string} name */
-  async save(path, asked, name) {
-    saveFile(await this.desk.file(this.#url(path, asked)), name);
+  /** @param {string} path @param {QueryParams} params @param {string} name */
+  async save(path, params, name) {
+    saveFile(await this.desk.file(this.#url(path, params)), name);
   }
 
   /** @param {string} text */
-  tell(text, refused = false) { notice("answer", text, refused); }
+  tell(text, isError = false) { showNotice("answer", text, isError); }
 
   /** A command that is a step of a deed; throws when it is refused.
    * @param {string} method @param {string} path @param {unknown} [body] @param {string} [reason] */
   async command(method, path, body, reason) {
     const { opening } = this;
-    const answer = await this.desk.command(method, this.#url(path, { reason: reason?.trim() }), body);
-    if (answer.as_of) this.saw(opening, answer.as_of);
-    return answer;
+    const response = await this.desk.command(method, this.#url(path, { reason: reason?.trim() }), body);
+    if (response.as_of) this.saw(opening, response.as_of);
+    return response;
   }
 
   /** Gives a command and says what became of it; null when it was refused.
-   * @param {string} done @param {string} method @param {string} path @param {unknown} [body] @param {string} [reason] */
-  async send(done, method, path, body, reason) {
+   * @param {string} successMessage @param {string} method @param {string} path @param {unknown} [body] @param {string} [reason] */
+  async send(successMessage, method, path, body, reason) {
     this.tell("");
     try {
-      const answer = await this.command(method, path, body, reason || this.reason);
+      const response = await this.command(method, path, body, reason || this.reason);
       this.reason = "";
-      this.tell(done);
-      return answer;
-    } catch (refused) {
-      if (!(refused instanceof Refused)) throw refused;
-      this.tell(explained(refused), true);
+      this.tell(successMessage);
+      return response;
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      this.tell(errorMessage(error), true);
       return null;
     } finally {
       this.refresh();

@@ -2,121 +2,124 @@
 // @served-as line.js
 // The line at the top: that all is well, or what somebody has to do now, with the one button for it.
 
-import { alarmOf, pauseOf } from "../monitoring/alarms.js";
+import { alarmOf as activeAlarm, pauseOf as currentPause } from "../monitoring/alarms.js";
 import { hasShop } from "./links.js";
 import { button, byId, html, redraw } from "../widgets/markup.js";
-import { explain } from "../widgets/dialogs.js";
+import { explain as infoDialog } from "../widgets/dialogs.js";
 import { admit, message, resume } from "./sale-actions.js";
-import { clock, counted, people, say, when } from "../localization/localization.js";
+import { clock as formatTime, counted as formatCount, people as formatPeople, say as localize, when as formatShortTime } from "../localization/localization.js";
 
 /** @typedef {import("./shell.js").Shell} Shell */
 
-const BY_HAND = 10;
+const MANUAL_ADMISSION_COUNT = 10;
 
 /** How far the evening is. @param {Shell} shell */
-function progress({ status, watch, zone, showings }) {
+function progressText({ status, watch, zone, showings }) {
   const hasSeats = showings.length > 0;
   const { free, booked } = watch.sales?.total ?? status.seats;
-  const [opens, left, sold] = [when(status.opens_at, zone), counted(free, "seat", "석"), counted(booked, "seat", "석")];
-  const [lobby, waiting] = [people(status.lobby), people(status.waiting)];
-  const gone = watch.pace.goneAt && when(watch.pace.goneAt, zone);
+  const [opensAt, freeSeats, sold] = [formatShortTime(status.opens_at, zone), formatCount(free, "seat", "석"), formatCount(booked, "seat", "석")];
+  const [lobby, waiting] = [formatPeople(status.lobby), formatPeople(status.waiting)];
+  const soldOutTime = watch.pace.goneAt && formatShortTime(watch.pace.goneAt, zone);
   switch (status.state) {
-    case "scheduled": return say(`Tickets open ${opens}; ${lobby} in the lobby.`, `${opens}에 오픈합니다. 대기실에 ${lobby}이 있습니다.`);
-    case "drawing": return say("The order is being drawn.", "순서를 추첨하고 있습니다.");
-    case "draining": return say(`The line is closed, with ${waiting} in it.`, `대기열을 마감했습니다. ${waiting}이 남았습니다.`);
+    case "scheduled": return localize(`Tickets open ${opensAt}; ${lobby} in the lobby.`, `${opensAt}에 오픈합니다. 대기실에 ${lobby}이 있습니다.`);
+    case "drawing": return localize("The order is being drawn.", "순서를 추첨하고 있습니다.");
+    case "draining": return localize(`The line is closed, with ${waiting} in it.`, `대기열을 마감했습니다. ${waiting}이 남았습니다.`);
     case "closed":
-      if (!hasSeats) return say("The waiting room is closed.", "대기실이 종료되었습니다.");
-      return say(`The sale is over, with ${sold} sold.`, `판매가 끝났습니다. ${sold}이 팔렸습니다.`);
+      if (!hasSeats) return localize("The waiting room is closed.", "대기실이 종료되었습니다.");
+      return localize(`The sale is over, with ${sold} sold.`, `판매가 끝났습니다. ${sold}이 팔렸습니다.`);
     default:
-      if (!hasSeats) return say(`${waiting} in line.`, `${waiting}이 기다립니다.`);
-      if (status.sold_out) return say("Sold out.", "매진되었습니다.");
-      if (!gone) return say(`${left} left.`, `${left} 남았습니다.`);
-      return say(`${left} left; at this pace gone at about ${gone}.`, `${left} 남았고, 이 속도면 ${gone}쯤 매진됩니다.`);
+      if (!hasSeats) return localize(`${waiting} in line.`, `${waiting}이 기다립니다.`);
+      if (status.sold_out) return localize("Sold out.", "매진되었습니다.");
+      if (!soldOutTime) return localize(`${freeSeats} left.`, `${freeSeats} 남았습니다.`);
+      return localize(`${freeSeats} left; at this pace gone at about ${soldOutTime}.`, `${freeSeats} 남았고, 이 속도면 ${soldOutTime}쯤 매진됩니다.`);
   }
 }
 
-/** What is said when nobody has to do anything. @param {Shell} shell @returns {import("../monitoring/alarms.js").Call} */
-function quiet(shell) {
+/** What is said when nobody has to do anything. @param {Shell} shell @returns {import("../monitoring/alarms.js").Banner} */
+function normalBanner(shell) {
   const { status, watch } = shell;
-  if (watch.unheardSince !== null || !watch.sales) return { name: "asking", says: say("Asking how it is…", "현황을 확인하고 있습니다…"), more: "" };
+  if (watch.unheardSince !== null || !watch.sales) return { name: "asking", says: localize("Asking how it is…", "현황을 확인하고 있습니다…"), more: "" };
   if (status.state === "paused") {
-    const pause = pauseOf(shell);
-    const since = pause && when(pause.at, shell.zone);
+    const pause = currentPause(shell);
+    const since = pause && formatShortTime(pause.at, shell.zone);
     return {
       name: "paused",
-      says: pause ? say(`Paused by ${pause.who} since ${since}.`, `${since}부터 입장 일시 중지 (${pause.who}).`)
-        : say("Paused.", "입장 일시 중지 상태입니다."),
-      more: say("Who is inside can go on booking.", "안에 있는 분은 계속 예매할 수 있습니다."),
+      says: pause ? localize(`Paused by ${pause.who} since ${since}.`, `${since}부터 입장 일시 중지 (${pause.who}).`)
+        : localize("Paused.", "입장 일시 중지 상태입니다."),
+      more: localize("Who is inside can go on booking.", "안에 있는 분은 계속 예매할 수 있습니다."),
     };
   }
-  const isUnsure = !watch.receivers || watch.instances.length === 0 || watch.instances.some(({ unwell }) => unwell.length > 0);
-  if (isUnsure) return { name: "unwell", says: say("A part of the service does not answer.", "서비스 일부가 응답하지 않습니다."), more: progress(shell) };
+  const isDegraded = !watch.receivers || watch.instances.length === 0 || watch.instances.some(({ unwell }) => unwell.length > 0);
+  if (isDegraded) return { name: "unwell", says: localize("A part of the service does not answer.", "서비스 일부가 응답하지 않습니다."), more: progressText(shell) };
   // A shop with a frontend of its own needs no address here, and shows itself by its first booking.
   if (shell.showings.length > 0 && status.rules.payment === "merchant" && !hasShop() && watch.sales?.total.sold === 0) {
     return {
-      name: "unpayable", says: say("Fans cannot pay on usher's pages.", "usher 페이지에서는 관객이 결제할 수 없습니다."),
-      more: say("Set pages.payment_url, or turn the shop off in Rules.", "pages.payment_url을 설정하거나 규칙에서 예매 사이트 결제를 끄세요."),
+      name: "unpayable", says: localize("Fans cannot pay on usher's pages.", "usher 페이지에서는 관객이 결제할 수 없습니다."),
+      more: localize("Set pages.payment_url, or turn the shop off in Rules.", "pages.payment_url을 설정하거나 규칙에서 예매 사이트 결제를 끄세요."),
     };
   }
-  return { name: "calm", says: say("All is well.", "이상 없습니다."), more: progress(shell) };
+  return { name: "calm", says: localize("All is well.", "이상 없습니다."), more: progressText(shell) };
 }
 
 /** What only an engineer can mend, in the words that one needs. @param {string} name @param {Shell} shell */
-function forEngineer(name, { watch: { instances } }) {
+function troubleshootingLines(name, { watch: { instances } }) {
   if (name === "proxy") {
     const address = instances.find(({ proxy }) => proxy)?.proxy?.address;
     return [
-      say(`All visitors seem to come from ${address}, and share its limit.`,
+      localize(`All visitors seem to come from ${address}, and share its limit.`,
         `모든 방문자가 ${address}에서 오는 것으로 보여 한도를 함께 씁니다.`),
-      say("If that is your proxy, let it send X-Forwarded-For, and start usher with:",
+      localize("If that is your proxy, let it send X-Forwarded-For, and start usher with:",
         "운영 중인 프록시라면 X-Forwarded-For를 보내게 하고, 다음 설정으로 다시 시작하세요."),
       `limits.trusted_proxies = ["${address}"]`,
     ];
   }
   if (name === "clock") {
-    return [say("Let the servers and this device set their time by the network (NTP). On Linux:",
+    return [localize("Let the servers and this device set their time by the network (NTP). On Linux:",
       "서버와 이 기기의 시간 동기화(NTP)를 켜세요. Linux에서는:"), "timedatectl set-ntp true"];
   }
   return [
-    name === "unheard" && say("See first whether this device has a network.", "먼저 이 기기의 네트워크를 확인하세요."),
-    name === "lagging" && say("The views are behind the log: a projector is gone, or slow.",
+    name === "unheard" && localize("See first whether this device has a network.", "먼저 이 기기의 네트워크를 확인하세요."),
+    name === "lagging" && localize("The views are behind the log: a projector is gone, or slow.",
       "뷰가 로그보다 늦습니다. projector가 멈췄거나 느립니다."),
-    say("/health/ready of each instance names the part with the fault.", "각 인스턴스의 /health/ready에 문제가 있는 부분이 나옵니다."),
+    localize("/health/ready of each instance names the part with the fault.", "각 인스턴스의 /health/ready에 문제가 있는 부분이 나옵니다."),
     ...new Set(instances.flatMap(({ unwell }) => unwell)),
   ];
 }
 
 /** @param {string} name @param {Shell} shell */
-function deedFor(name, shell) {
-  const explaining = (/** @type {string} */ text) => button(text, () => explain(text, forEngineer(name, shell)), { name });
-  const managing = (/** @type {string} */ text, /** @type {() => unknown} */ act) => shell.may("manage") && button(text, act);
+function bannerAction(name, shell) {
+  const helpButton = (/** @type {string} */ text) => button(text, () => infoDialog(text, troubleshootingLines(name, shell)), { name });
+  const manageButton = (/** @type {string} */ text, /** @type {() => unknown} */ action) => shell.may("manage") && button(text, action);
   const { rate, admitted, inside } = shell.status;
-  const count = Math.min(BY_HAND, rate.capacity - admitted - inside);
+  const count = Math.min(MANUAL_ADMISSION_COUNT, rate.capacity - admitted - inside);
   switch (name) {
-    case "proxy": return explaining(say("Show the setting", "고칠 설정 보기"));
-    case "clock": return explaining(say("How to set it", "맞추는 방법 보기"));
-    case "unheard": case "unwell": case "lagging": return explaining(say("What to tell the engineer", "기술 담당자에게 전할 내용"));
-    case "stuck": return managing(say(`Let ${count} in now`, `${count}명 입장시키기`), () => admit(shell, count));
-    case "sold-out": return managing(say("Tell them…", "안내 보내기…"), () => message(shell));
-    case "paused": return managing(say("Let people in again", "다시 입장시키기"), () => resume(shell));
+    case "proxy": return helpButton(localize("Show the setting", "고칠 설정 보기"));
+    case "clock": return helpButton(localize("How to set it", "맞추는 방법 보기"));
+    case "unheard": case "unwell": case "lagging": return helpButton(localize("What to tell the engineer", "기술 담당자에게 전할 내용"));
+    case "stuck": return manageButton(localize(`Let ${count} in now`, `${count}명 입장시키기`), () => admit(shell, count));
+    case "sold-out": return manageButton(localize("Tell them…", "안내 보내기…"), () => message(shell));
+    case "paused": return manageButton(localize("Let people in again", "다시 입장시키기"), () => resume(shell));
     case "concentrated": case "one-source":
-      return shell.screen !== "sources" && html("a", { class: "button", href: shell.link("sources") }, say("See the sources", "접속지 보기"));
+      return shell.screen !== "sources" && html("a", { class: "button", href: shell.link("sources") }, localize("See the sources", "접속지 보기"));
     case "silent": case "refused":
-      return shell.screen !== "webhooks" && html("a", { class: "button", href: shell.link("webhooks") }, say("See why", "이유 보기"));
+      return shell.screen !== "webhooks" && html("a", { class: "button", href: shell.link("webhooks") }, localize("See why", "이유 보기"));
     default: return null;
   }
 }
 
 /** @param {Shell} shell */
-export function showLine(shell) {
-  const alarm = alarmOf(shell);
-  const { name, says, more } = alarm ?? quiet(shell);
-  const mood = alarm ? "act" : ["calm", "asking"].includes(name) ? "calm" : "note";
-  const line = byId("call");
+export function renderBanner(shell) {
+  const alarm = activeAlarm(shell);
+  const { name, says, more } = alarm ?? normalBanner(shell);
+  const severity = alarm ? "act" : ["calm", "asking"].includes(name) ? "calm" : "note";
+  const banner = byId("call");
   // Screen readers hear the line when it changes, not at each figure.
-  if (line.dataset.call !== name || line.dataset.mood !== mood) byId("called").textContent = `${says} ${more}`;
-  Object.assign(line.dataset, { call: name, mood });
-  line.setAttribute("aria-label", say("Now", "지금"));
-  redraw(line, html("time", {}, clock(shell.now(), shell.zone)), html("p", {}, html("b", {}, says), " ", html("span", {}, more)),
-    html("span", { class: "deed" }, deedFor(name, shell)));
+  if (banner.dataset.call !== name || banner.dataset.mood !== severity) byId("called").textContent = `${says} ${more}`;
+  Object.assign(banner.dataset, { call: name, mood: severity });
+  banner.setAttribute("aria-label", localize("Now", "지금"));
+  redraw(banner, html("time", {}, formatTime(shell.now(), shell.zone)), html("p", {}, html("b", {}, says), " ", html("span", {}, more)),
+    html("span", { class: "deed" }, bannerAction(name, shell)));
 }
+
+/** @deprecated Use `renderBanner`. */
+export const showLine = renderBanner;

@@ -4,35 +4,42 @@
 // more than `localStorage` has room for.
 
 /** @type {Promise<IDBDatabase> | undefined} */
-let opened;
+let database;
 
 /**
  * @param {IDBTransactionMode} mode
- * @param {(store: IDBObjectStore) => IDBRequest} ask
+ * @param {(store: IDBObjectStore) => IDBRequest} makeRequest
  * @returns {Promise<any>}
  */
-async function within(mode, ask) {
-  opened ??= new Promise((done, failed) => {
+async function inTransaction(mode, makeRequest) {
+  database ??= new Promise((resolve, reject) => {
     const request = indexedDB.open("usher-console");
     request.onupgradeneeded = () => request.result.createObjectStore("kept");
-    request.onsuccess = () => done(request.result);
-    request.onerror = () => failed(request.error);
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
   });
-  const transaction = (await opened).transaction("kept", mode);
-  const request = ask(transaction.objectStore("kept"));
+  const transaction = (await database).transaction("kept", mode);
+  const request = makeRequest(transaction.objectStore("kept"));
   // Or a reload right now would take it back.
   transaction.commit();
-  return new Promise((done, failed) => {
-    transaction.oncomplete = () => done(request.result);
-    transaction.onabort = () => failed(transaction.error);
+  return new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve(request.result);
+    transaction.onabort = () => reject(transaction.error);
   });
 }
 
 /** @param {string} name @param {unknown} value */
-export const keep = (name, value) => within("readwrite", (store) => store.put(value, name));
+export const putStored = (name, value) => inTransaction("readwrite", (store) => store.put(value, name));
 
 /** @param {string} name */
-export const discard = (name) => within("readwrite", (store) => store.delete(name));
+export const deleteStored = (name) => inTransaction("readwrite", (store) => store.delete(name));
 
 /** All whose names begin so. @param {string} prefix @returns {Promise<any[]>} */
-export const kept = (prefix) => within("readonly", (store) => store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)));
+export const listStored = (prefix) => inTransaction("readonly", (store) => store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)));
+
+/** @deprecated Use `putStored`. */
+export const keep = putStored;
+/** @deprecated Use `deleteStored`. */
+export const discard = deleteStored;
+/** @deprecated Use `listStored`. */
+export const kept = listStored;

@@ -1,7 +1,7 @@
 // @ts-check
 // The largest sources of queue tickets, as last reported, and what stands out in them.
 
-import { without } from "../shell/api-client.js";
+import { without as ignoreApiError } from "../shell/api-client.js";
 
 /**
  * @typedef {{source: string, tickets: number, signed_in: number, removed: number, rule: "limited" | "exempt" | "blocked", held_seats?: number}} Source
@@ -11,49 +11,52 @@ import { without } from "../shell/api-client.js";
 /** The opening's writer answers, and it also decides every join and hold. */
 const READ_EVERY_MS = 10_000;
 /** A household has a few tickets, and in an almost empty queue that is a large share. */
-const [FEW, MANY] = [3, 10];
-const [LARGE_SHARE, NEARLY_ALL] = [0.1, 0.9];
+const [MIN_SUSPICIOUS_TICKETS, MAX_LIMIT_THRESHOLD] = [3, 10];
+const [LARGE_SHARE, NEARLY_ALL_SHARE] = [0.1, 0.9];
 
 /** @param {Source} source */
 export const liveTickets = ({ tickets, signed_in: signedIn }) => tickets + signedIn;
 
 /** The source that needs an operator's decision, if any. Signed-in visitors alone never do.
  * @param {Report | null | undefined} report @param {number | null | undefined} limit The policy's `max_per_source` */
-export function concentration(report, limit) {
+export function dominantSource(report, limit) {
   if (!report || !limit) return null;
-  const least = Math.max(Math.min(Math.max(limit, FEW), MANY), LARGE_SHARE * report.tickets);
-  const source = report.sources.find(({ rule, tickets }) => rule === "limited" && tickets >= least);
-  return source ? { source, total: report.tickets, isNearlyAll: liveTickets(source) >= NEARLY_ALL * report.tickets } : null;
+  const threshold = Math.max(Math.min(Math.max(limit, MIN_SUSPICIOUS_TICKETS), MAX_LIMIT_THRESHOLD), LARGE_SHARE * report.tickets);
+  const source = report.sources.find(({ rule, tickets }) => rule === "limited" && tickets >= threshold);
+  return source ? { source, total: report.tickets, isNearlyAll: liveTickets(source) >= NEARLY_ALL_SHARE * report.tickets } : null;
 }
 
 export class SourceReport {
   /** Null while there is none. @type {Report | null} */
   report = null;
   hasFailed = false;
-  #due = 0;
+  #nextReadAt = 0;
   /** Counts changes, so that a report from before one does not undo it on the screen. */
   #version = 0;
 
   /** @param {import("../shell/shell.js").Shell} shell */
-  async look({ desk, opening, status, watch }) {
+  async look({ desk: api, opening, status, watch }) {
     if (status.state === "closed" || !watch.policy?.max_per_source) {
       this.#version += 1;
       this.report = null;
       return;
     }
-    if (Date.now() < this.#due || document.visibilityState !== "visible") return;
-    this.#due = Date.now() + READ_EVERY_MS;
+    if (Date.now() < this.#nextReadAt || document.visibilityState !== "visible") return;
+    this.#nextReadAt = Date.now() + READ_EVERY_MS;
     const version = ++this.#version;
-    const report = await desk.request("POST", `/v1/openings/${encodeURIComponent(opening)}/source-reports`, {}, { timeoutMs: READ_EVERY_MS }).catch(without);
+    const report = await api.request("POST", `/v1/openings/${encodeURIComponent(opening)}/source-reports`, {}, { timeoutMs: READ_EVERY_MS }).catch(ignoreApiError);
     if (version === this.#version) [this.report, this.hasFailed] = [report, report === null];
   }
 
   /** Shows a command's result before the next report is due. @param {Source} changed */
   update(changed) {
     this.#version += 1;
-    const known = this.report?.sources.find(({ source }) => source === changed.source);
-    if (!this.report || !known) return;
-    this.report.tickets += liveTickets(changed) - liveTickets(known);
-    Object.assign(known, changed, liveTickets(changed) === 0 && { held_seats: 0 });
+    const existing = this.report?.sources.find(({ source }) => source === changed.source);
+    if (!this.report || !existing) return;
+    this.report.tickets += liveTickets(changed) - liveTickets(existing);
+    Object.assign(existing, changed, liveTickets(changed) === 0 && { held_seats: 0 });
   }
 }
+
+/** @deprecated Use `dominantSource`. */
+export const concentration = dominantSource;

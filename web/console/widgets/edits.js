@@ -4,11 +4,11 @@
 
 import { externalIdLabel } from "../showings/external-ids.js";
 import { field, html } from "./markup.js";
-import { say } from "../localization/localization.js";
-import { instants, wallClock } from "../localization/venue-time.js";
+import { say as localize } from "../localization/localization.js";
+import { instants as possibleTimestamps, wallClock } from "../localization/venue-time.js";
 
 /** What each field showed last, as JSON. @type {WeakMap<HTMLInputElement, string>} */
-const shown = new WeakMap();
+const baselines = new WeakMap();
 
 /**
  * A field's value as the service takes it; an empty one is null. Its `data-unit` says how many
@@ -16,17 +16,17 @@ const shown = new WeakMap();
  * With `data-list`, it is a list of the names between its commas.
  * @param {HTMLInputElement} input @returns {any}
  */
-export function read({ type, checked, value, dataset: { unit = "1", values, zone = "UTC", list } }) {
+export function readInput({ type, checked, value, dataset: { unit = "1", values, zone = "UTC", list } }) {
   if (list !== undefined) return [...new Set(value.split(",").map((name) => name.trim()).filter(Boolean))];
   if (type === "checkbox") return values?.split(" ")[Number(checked)] ?? checked;
   if (value.trim() === "") return null;
   if (type === "number") return Math.round(Number(value) * Number(unit));
-  if (type === "datetime-local") return instants(value, zone).map((ms) => new Date(ms).toISOString())[0] ?? null;
+  if (type === "datetime-local") return possibleTimestamps(value, zone).map((ms) => new Date(ms).toISOString())[0] ?? null;
   return value.trim();
 }
 
 /** @param {HTMLInputElement} input @param {any} value */
-function write(input, value) {
+function writeInput(input, value) {
   const { type, dataset: { unit = "1", values, zone = "UTC" } } = input;
   if (type === "checkbox") input.checked = value === (values?.split(" ")[1] ?? true);
   else if (value === null || value === undefined) input.value = "";
@@ -35,65 +35,74 @@ function write(input, value) {
   else input.value = Array.isArray(value) ? value.join(", ") : value;
 }
 
-const isTouched = (/** @type {HTMLInputElement} */ input) => shown.has(input) && JSON.stringify(read(input)) !== shown.get(input);
+const isTouched = (/** @type {HTMLInputElement} */ input) => baselines.has(input) && JSON.stringify(readInput(input)) !== baselines.get(input);
 
 /** Shows the newest `values` in the fields of their names; what was typed stays.
  * @param {Element} form @param {Record<string, unknown>} values */
-export function show(form, values) {
+export function syncForm(form, values) {
   for (const input of form.querySelectorAll("input")) {
     if (!(input.name in values)) continue;
-    const [touched, another] = [isTouched(input), /** @type {HTMLInputElement} */ (input.cloneNode())];
-    write(another, values[input.name]);
-    shown.set(input, JSON.stringify(read(another)));
-    if (!touched && isTouched(input)) write(input, values[input.name]);
+    const [touched, scratchInput] = [isTouched(input), /** @type {HTMLInputElement} */ (input.cloneNode())];
+    writeInput(scratchInput, values[input.name]);
+    baselines.set(input, JSON.stringify(readInput(scratchInput)));
+    if (!touched && isTouched(input)) writeInput(input, values[input.name]);
   }
 }
 
 /** What was typed, by name. @param {Element} form @returns {Record<string, any>} */
-export const changes = (form) =>
-  Object.fromEntries([...form.querySelectorAll("input")].filter(isTouched).map((input) => [input.name, read(input)]));
+export const editedValues = (form) =>
+  Object.fromEntries([...form.querySelectorAll("input")].filter(isTouched).map((input) => [input.name, readInput(input)]));
 
 /** A time by the venue's clock, or by this device's where no showing names a zone.
- * @param {string} label @param {string} name @param {string | null | undefined} venue */
-export function timeField(label, name, venue, required = true) {
-  const zone = venue ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
+ * @param {string} label @param {string} name @param {string | null | undefined} venueZone */
+export function timeField(label, name, venueZone, required = true) {
+  const zone = venueZone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
   const note = html("small");
   const input = html("input", { name, type: "datetime-local", step: 1, required, "data-zone": zone });
   input.addEventListener("input", () => {
-    const count = input.value ? instants(input.value, zone).length : 1;
-    input.setCustomValidity(count === 0 ? say("The clock skips this time.", "시계가 바뀌어 없는 시각입니다.") : "");
-    note.textContent = count > 1 ? say("The clock shows this twice; the first is meant.", "두 번 있는 시각입니다. 앞의 것으로 정합니다.")
+    const count = input.value ? possibleTimestamps(input.value, zone).length : 1;
+    input.setCustomValidity(count === 0 ? localize("The clock skips this time.", "시계가 바뀌어 없는 시각입니다.") : "");
+    note.textContent = count > 1 ? localize("The clock shows this twice; the first is meant.", "두 번 있는 시각입니다. 앞의 것으로 정합니다.")
       : input.validationMessage;
   });
-  const made = field(`${label} (${zone})`, input);
-  made.append(note);
-  return made;
+  const wrapper = field(`${label} (${zone})`, input);
+  wrapper.append(note);
+  return wrapper;
 }
 
 /** Where a showing takes place, and what the venue calls it. */
 export const venueFields = () => [
-  field(say("Venue (optional)", "장소 (선택)"), html("input", { name: "venue", maxlength: 200 })),
-  field(say("City or region (optional)", "지역 (선택)"), html("input", { name: "region", maxlength: 200 })),
+  field(localize("Venue (optional)", "장소 (선택)"), html("input", { name: "venue", maxlength: 200 })),
+  field(localize("City or region (optional)", "지역 (선택)"), html("input", { name: "region", maxlength: 200 })),
   field(externalIdLabel(), html("input", { name: "external_id", maxlength: 200, autocapitalize: "none", spellcheck: "false" })),
 ];
 
 /** A field for the title, and one for each language that has its own.
- * @param {{title: string, titles?: Record<string, string>}} thing */
-export const titleFields = (thing) => Object.keys(titlesOf(thing)).map((name) => field(
-  say("Title", "제목") + name.replace(/^titles?\.?/, "").replace(/.+/, " ($&)"), html("input", { name, required: true, maxlength: 200 }), "wide"));
+ * @param {{title: string, titles?: Record<string, string>}} item */
+export const titleFields = (item) => Object.keys(titleValues(item)).map((name) => field(
+  localize("Title", "제목") + name.replace(/^titles?\.?/, "").replace(/.+/, " ($&)"), html("input", { name, required: true, maxlength: 200 }), "wide"));
 
-/** What those fields show. @param {{title: string, titles?: Record<string, string>}} thing */
-export const titlesOf = ({ title, titles = {} }) =>
+/** What those fields show. @param {{title: string, titles?: Record<string, string>}} item */
+export const titleValues = ({ title, titles = {} }) =>
   ({ title, ...Object.fromEntries(Object.entries(titles).map(([tag, text]) => [`titles.${tag}`, text])) });
 
 /** What was typed as a patch, in which `titles` go whole.
- * @param {Element} form @param {{titles?: Record<string, string>}} thing */
+ * @param {Element} form @param {{titles?: Record<string, string>}} item */
 export function patchOf(form, { titles }) {
   /** @type {Record<string, any>} */
   const patch = {};
-  for (const [name, value] of Object.entries(changes(form))) {
-    const [part, tag] = name.split(".");
-    patch[part] = tag ? { ...titles, ...patch.titles, [tag]: value } : value;
+  for (const [name, value] of Object.entries(editedValues(form))) {
+    const [property, tag] = name.split(".");
+    patch[property] = tag ? { ...titles, ...patch.titles, [tag]: value } : value;
   }
   return patch;
 }
+
+/** @deprecated Use `readInput`. */
+export const read = readInput;
+/** @deprecated Use `syncForm`. */
+export const show = syncForm;
+/** @deprecated Use `editedValues`. */
+export const changes = editedValues;
+/** @deprecated Use `titleValues`. */
+export const titlesOf = titleValues;

@@ -17,42 +17,42 @@ export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(
  * @param {Content[]} children
  */
 export function html(name, attributes = {}, ...children) {
-  const made = document.createElement(name);
+  const element = document.createElement(name);
   for (const [key, value] of Object.entries(attributes)) {
-    if (typeof value === "function") made.addEventListener(key.slice(2), value);
-    else if (value === true) made.setAttribute(key, key.startsWith("aria-") ? "true" : "");
-    else if (value || value === 0 || value === "") made.setAttribute(key, String(value));
+    if (typeof value === "function") element.addEventListener(key.slice(2), value);
+    else if (value === true) element.setAttribute(key, key.startsWith("aria-") ? "true" : "");
+    else if (value || value === 0 || value === "") element.setAttribute(key, String(value));
   }
   for (const child of children.flat(2)) {
-    if (child || child === 0) made.append(typeof child === "number" ? String(child) : child);
+    if (child || child === 0) element.append(typeof child === "number" ? String(child) : child);
   }
-  return made;
+  return element;
 }
 
 /**
  * A second press while the first is under way does nothing: it would be a second command.
- * @param {(event: Event) => unknown} act
+ * @param {(event: Event) => unknown} action
  */
-function singly(act) {
+function ignoreWhileBusy(action) {
   let busy = false;
   return async (/** @type {Event} */ event) => {
     event.preventDefault();
     if (busy) return;
     busy = true;
     try {
-      await act(event);
+      await action(event);
     } finally {
       busy = false;
     }
   };
 }
 
-/** @param {Content} text @param {(event: Event) => unknown} act @param {Attributes} [attributes] */
-export const button = (text, act, attributes = {}) => html("button", { type: "button", onclick: singly(act), ...attributes }, text);
+/** @param {Content} text @param {(event: Event) => unknown} action @param {Attributes} [attributes] */
+export const button = (text, action, attributes = {}) => html("button", { type: "button", onclick: ignoreWhileBusy(action), ...attributes }, text);
 
-/** @param {Attributes} attributes @param {(form: HTMLFormElement) => unknown} act @param {Content[]} children */
-export function form(attributes, act, ...children) {
-  const onsubmit = singly(({ target }) => act(/** @type {HTMLFormElement} */ (target)));
+/** @param {Attributes} attributes @param {(form: HTMLFormElement) => unknown} action @param {Content[]} children */
+export function form(attributes, action, ...children) {
+  const onsubmit = ignoreWhileBusy(({ target }) => action(/** @type {HTMLFormElement} */ (target)));
   return html("form", { ...attributes, onsubmit }, ...children);
 }
 
@@ -67,25 +67,25 @@ export function saveFile(file, name) {
 }
 
 /** Terms and their values; one without a value is left out. @param {Content[][]} rows */
-export const facts = (rows) => html("dl", { class: "facts" }, rows.filter(([, value]) => value || value === 0)
+export const definitionList = (rows) => html("dl", { class: "facts" }, rows.filter(([, value]) => value || value === 0)
   .map(([term, value]) => html("div", {}, html("dt", {}, term), html("dd", {}, value))));
 
 /** What happened when. @param {Content[][]} rows */
-export const story = (rows) => html("ol", { class: "story" },
+export const timelineList = (rows) => html("ol", { class: "story" },
   rows.map(([time, text]) => html("li", {}, html("time", {}, time), " ", html("span", {}, text))));
 
 /** What somebody may do, one below the other. @param {Child[]} controls */
-export const acts = (controls) => html("ul", { class: "acts" }, controls.filter(Boolean).map((control) => html("li", {}, control)));
+export const actionList = (controls) => html("ul", { class: "acts" }, controls.filter(Boolean).map((control) => html("li", {}, control)));
 
 /**
  * A table that scrolls where it is too wide. What is a cell already is taken as it is.
- * @param {string} label @param {Content[]} heads @param {Content[][]} rows
+ * @param {string} label @param {Content[]} headers @param {Content[][]} rows
  */
-export function table(label, heads, rows, className = "rows") {
+export function table(label, headers, rows, className = "rows") {
   const row = (/** @type {"th" | "td"} */ name, /** @type {Content[]} */ cells) => html("tr", {},
     cells.map((cell) => (cell instanceof HTMLTableCellElement ? cell : html(name, { scope: name === "th" && "col" }, cell))));
   return html("div", { class: "scroll", tabindex: 0, role: "region", "aria-label": label },
-    html("table", { class: className }, html("thead", {}, row("th", heads)), html("tbody", {}, rows.map((cells) => row("td", cells)))));
+    html("table", { class: className }, html("thead", {}, row("th", headers)), html("tbody", {}, rows.map((cells) => row("td", cells)))));
 }
 
 /**
@@ -94,15 +94,22 @@ export function table(label, heads, rows, className = "rows") {
  * @param {Element} target @param {Content[]} children
  */
 export function redraw(target, ...children) {
-  const made = html("div", {}, ...children);
-  if (made.innerHTML === target.innerHTML) return;
+  const rendered = html("div", {}, ...children);
+  if (rendered.innerHTML === target.innerHTML) return;
   const focused = target.contains(document.activeElement) ? document.activeElement : null;
-  const [before, after] = [[...target.childNodes], [...made.childNodes]];
-  if (before.length === after.length) before.forEach((old, at) => old.isEqualNode(after[at]) || old.replaceWith(after[at]));
+  const [before, after] = [[...target.childNodes], [...rendered.childNodes]];
+  if (before.length === after.length) before.forEach((old, index) => old.isEqualNode(after[index]) || old.replaceWith(after[index]));
   else target.replaceChildren(...after);
   if (!focused || focused.isConnected) return;
-  const nameOf = (/** @type {Element} */ control) =>
+  const controlKey = (/** @type {Element} */ control) =>
     ["id", "href", "name", "aria-label"].map((name) => control.getAttribute(name)).find(Boolean) ?? control.textContent;
-  const again = [...target.querySelectorAll(FOCUSABLE)].find((control) => nameOf(control) === nameOf(focused));
-  if (again instanceof HTMLElement) again.focus({ preventScroll: true });
+  const replacement = [...target.querySelectorAll(FOCUSABLE)].find((control) => controlKey(control) === controlKey(focused));
+  if (replacement instanceof HTMLElement) replacement.focus({ preventScroll: true });
 }
+
+/** @deprecated Use `definitionList`. */
+export const facts = definitionList;
+/** @deprecated Use `timelineList`. */
+export const story = timelineList;
+/** @deprecated Use `actionList`. */
+export const acts = actionList;
