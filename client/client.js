@@ -3,25 +3,25 @@
 import createFetchClient from "openapi-fetch";
 
 /** How often a request is sent again where usher says that it may do better. */
-const TRIES = 5;
-const LONGEST_WAIT_MS = 30_000;
+const MAX_ATTEMPTS = 5;
+const MAX_RETRY_DELAY_MS = 30_000;
 
-const pause = (ms) => new Promise((done) => setTimeout(done, ms));
+const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Waits as long as usher asks for, and sends the same again under the same ids:
  * it has no second effect. */
-async function patientFetch(request) {
-  for (let tried = 1; ; tried += 1) {
-    const again = request.clone();
-    const answer = await fetch(request).catch((fault) => {
-      if (tried >= TRIES || request.signal.aborted) throw fault;
+async function fetchWithRetries(request) {
+  for (let attempt = 1; ; attempt += 1) {
+    const retryRequest = request.clone();
+    const response = await fetch(request).catch((error) => {
+      if (attempt >= MAX_ATTEMPTS || request.signal.aborted) throw error;
       return null;
     });
-    const passing = !answer || answer.status === 429 || answer.status === 503;
-    if (!passing || tried >= TRIES) return answer;
-    const seconds = Number(answer?.headers.get("retry-after")) || 2 ** tried / 4;
-    await pause(Math.min(seconds * 1_000, LONGEST_WAIT_MS));
-    request = again;
+    const isRetryable = !response || response.status === 429 || response.status === 503;
+    if (!isRetryable || attempt >= MAX_ATTEMPTS) return response;
+    const seconds = Number(response?.headers.get("retry-after")) || 2 ** attempt / 4;
+    await sleep(Math.min(seconds * 1_000, MAX_RETRY_DELAY_MS));
+    request = retryRequest;
   }
 }
 
@@ -29,7 +29,7 @@ async function patientFetch(request) {
  * key of a merchant or an operator. */
 export function createClient({ baseUrl, credential, ...options }) {
   const headers = credential ? { authorization: `Bearer ${credential}` } : {};
-  return createFetchClient({ baseUrl, headers, fetch: patientFetch, ...options });
+  return createFetchClient({ baseUrl, headers, fetch: fetchWithRetries, ...options });
 }
 
 /** The public ticket of a visitor's secret: 32 random bytes in base64url. */
