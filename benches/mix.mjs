@@ -11,12 +11,13 @@ import assert from "node:assert/strict";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
-  BINARY, DESKTOP, KEY, Service, Subprocess, done, forward, launch, listen, scene, visitor,
+  BINARY, DESKTOP, OPERATOR_KEY, Service, Subprocess, closeContexts, forward, launchBrowser, listen, newContext,
+  waitForScene,
 } from "../web/tests/support/index.mjs";
 
 const OPENING = "mix";
-const PAGES = 6;
-const SIMULATED = 100;
+const PAGE_COUNT = 6;
+const SIMULATED_VISITORS = 100;
 /** As in a queue of 80,000. */
 const POLL_AFTER_MS = 10_000;
 /** Every receipt has been requested by then. */
@@ -26,7 +27,7 @@ const TOLERANCE = 0.15;
 const STANDARD_ERRORS = 3;
 
 /** @type {Record<string, RegExp>} */
-const KINDS = {
+const REQUEST_KINDS = {
   join: /^PUT .*\/tickets\/\w+$/,
   heartbeat: /\/presence$/,
   status: new RegExp(`^GET /v1/openings/${OPENING}\\?compact=true$`),
@@ -35,37 +36,37 @@ const KINDS = {
   proof: /\/proof(\?|$)/,
   receipt: /\/receipt$/,
 };
-const PERIODIC = ["heartbeat", "status"];
+const PERIODIC_KINDS = ["heartbeat", "status"];
 /** What is not simulated: an event stream, and cacheable responses that are the same for all visitors. */
-const LEFT_OUT = /^GET (\/(web|openings|\.well-known)\/|.*\/(updates|showings|plans)\b)/;
+const NOT_SIMULATED = /^GET (\/(web|openings|\.well-known)\/|.*\/(updates|showings|plans)\b)/;
 
 /** @param {string} content */
-const slowed = (content) => content.replace(/"poll_after_ms":\d+/, `"poll_after_ms":${POLL_AFTER_MS}`);
+const withLongPollInterval = (content) => content.replace(/"poll_after_ms":\d+/, `"poll_after_ms":${POLL_AFTER_MS}`);
 
 /**
  * Records each request as "METHOD URL".
  * @param {string} origin
- * @param {(line: string, body: string) => string} [rewrite] changes a request's body
+ * @param {(requestLine: string, body: string) => string} [rewrite] changes a request's body
  */
 async function countingProxy(origin, rewrite = (_, body) => body) {
   /** @type {string[]} */
-  const lines = [];
-  const proxy = await listen(async (asked, response) => {
-    const { method, url = "" } = asked;
-    const line = `${method} ${url}`;
-    lines.push(line);
+  const requestLines = [];
+  const proxy = await listen(async (request, response) => {
+    const { method, url = "" } = request;
+    const requestLine = `${method} ${url}`;
+    requestLines.push(requestLine);
     if (url.includes("/updates")) return void response.writeHead(503).end();
-    const body = rewrite(line, await text(asked));
-    const headers = { ...asked.headers, "content-length": Buffer.byteLength(body), "accept-encoding": "identity" };
-    forward(response, origin + url, { headers, body, rewrite: slowed });
+    const body = rewrite(requestLine, await text(request));
+    const headers = { ...request.headers, "content-length": Buffer.byteLength(body), "accept-encoding": "identity" };
+    forward(response, origin + url, { headers, body, rewrite: withLongPollInterval });
   });
   proxy.server.unref();
-  return { ...proxy, lines };
+  return { ...proxy, requestLines };
 }
 
-/** Gives the rehearsal's opening a long lobby and default deadlines. @param {string} line @param {string} body */
-function withLongLobby(line, body) {
-  if (line !== `PUT /v1/openings/${OPENING}`) return body;
+/** Gives the rehearsal's opening a long lobby and default deadlines. @param {string} requestLine @param {string} body */
+function withLongLobby(requestLine, body) {
+  if (requestLine !== `PUT /v1/openings/${OPENING}`) return body;
   const policy = { capacity: 1, admissions_per_minute: 1, payment: "none" };
   return JSON.stringify({ ...JSON.parse(body), opens_at: new Date(Date.now() + 1_800_000), policy });
 }
@@ -74,47 +75,47 @@ function withLongLobby(line, body) {
 const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** Counts one kind. Periodic requests count from `opened` on, because visitors spend different times in the lobby.
- * @param {{lines: string[]}} proxy @param {number} opened @param {string} kind */
-const count = ({ lines }, opened, kind) => lines.slice(PERIODIC.includes(kind) ? opened : 0).filter((line) => KINDS[kind].test(line)).length;
+ * @param {{requestLines: string[]}} proxy @param {number} openedIndex @param {string} kind */
+const countRequests = ({ requestLines }, openedIndex, kind) => requestLines.slice(PERIODIC_KINDS.includes(kind) ? openedIndex : 0).filter((requestLine) => REQUEST_KINDS[kind].test(requestLine)).length;
 
 const service = await Service.start();
-const [browser, crowd] = [await launch(), await countingProxy(service.base, withLongLobby)];
-const plain = ["listen", "reload", "away", "leave", "no-show", "repeat", "cut"].map((habit) => `--${habit}=0`);
-const flags = [`--url=${crowd.base}`, `--opening=${OPENING}`, `--visitors=${SIMULATED}`, "--seats=20", "--over=4", ...plain];
-const rehearsal = new Subprocess(BINARY, ["rehearse", ...flags], { env: { USHER_AUTH__OPERATOR_KEY: KEY } });
+const [browser, rehearsalProxy] = [await launchBrowser(), await countingProxy(service.base, withLongLobby)];
+const disabledBehaviours = ["listen", "reload", "away", "leave", "no-show", "repeat", "cut"].map((behaviour) => `--${behaviour}=0`);
+const flags = [`--url=${rehearsalProxy.base}`, `--opening=${OPENING}`, `--visitors=${SIMULATED_VISITORS}`, "--seats=20", "--over=4", ...disabledBehaviours];
+const rehearsal = new Subprocess(BINARY, ["rehearse", ...flags], { env: { USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY } });
 try {
-  await rehearsal.waitUntil("the simulated visitors have joined", () => count(crowd, 0, "draw") >= SIMULATED);
-  const pages = await Promise.all(Array.from({ length: PAGES }, async () => {
-    const [proxy, context] = [await countingProxy(service.base), await visitor(browser, DESKTOP)];
+  await rehearsal.waitUntil("the simulated visitors have joined", () => countRequests(rehearsalProxy, 0, "draw") >= SIMULATED_VISITORS);
+  const pages = await Promise.all(Array.from({ length: PAGE_COUNT }, async () => {
+    const [proxy, context] = [await countingProxy(service.base), await newContext(browser, DESKTOP)];
     const page = await context.newPage();
-    const draw = page.waitForResponse(/\/draw$/);
+    const drawResponse = page.waitForResponse(/\/draw$/);
     await page.goto(`${proxy.base}/openings/${OPENING}`);
     await page.waitForSelector("#hall");
     await page.click("#main-action");
-    await Promise.all([scene(page, "lobby"), draw]);
+    await Promise.all([waitForScene(page, "lobby"), drawResponse]);
     return { ...proxy, context };
   }));
   await service.openNow(OPENING);
-  const [crowdOpened, pagesOpened] = [crowd.lines.length, pages.map(({ lines }) => lines.length)];
+  const [rehearsalOpenedIndex, pageOpenedIndexes] = [rehearsalProxy.requestLines.length, pages.map(({ requestLines }) => requestLines.length)];
   await sleep(AFTER_DRAW_MS);
 
   console.log("| Requests per visitor | Chromium | Rehearsal | Agree |\n|---|--:|--:|---|");
-  for (const kind of Object.keys(KINDS)) {
-    const counts = pages.map((page, index) => count(page, pagesOpened[index], kind));
-    const [real, simulated] = [mean(counts), count(crowd, crowdOpened, kind) / SIMULATED];
-    const error = Math.sqrt(mean(counts.map((each) => (each - real) ** 2)) / (PAGES - 1));
-    const agree = Math.abs(real - simulated) <= TOLERANCE * simulated + STANDARD_ERRORS * error;
-    console.log(`| ${kind} | ${real.toFixed(2)} ± ${error.toFixed(2)} | ${simulated.toFixed(2)} | ${agree ? "yes" : "**no**"} |`);
-    if (!agree) process.exitCode = 1;
+  for (const kind of Object.keys(REQUEST_KINDS)) {
+    const counts = pages.map((page, index) => countRequests(page, pageOpenedIndexes[index], kind));
+    const [browserMean, simulatedMean] = [mean(counts), countRequests(rehearsalProxy, rehearsalOpenedIndex, kind) / SIMULATED_VISITORS];
+    const standardError = Math.sqrt(mean(counts.map((count) => (count - browserMean) ** 2)) / (PAGE_COUNT - 1));
+    const isWithinTolerance = Math.abs(browserMean - simulatedMean) <= TOLERANCE * simulatedMean + STANDARD_ERRORS * standardError;
+    console.log(`| ${kind} | ${browserMean.toFixed(2)} ± ${standardError.toFixed(2)} | ${simulatedMean.toFixed(2)} | ${isWithinTolerance ? "yes" : "**no**"} |`);
+    if (!isWithinTolerance) process.exitCode = 1;
   }
-  const others = pages.flatMap(({ lines }) => lines).filter((line) => !Object.values(KINDS).some((kind) => kind.test(line)));
-  console.log(`| files, hall and receipt keys | ${(others.length / PAGES).toFixed(2)} | 0 | not simulated |`);
-  assert.deepEqual(others.filter((line) => !LEFT_OUT.test(line)), [], "the page sends requests that the rehearsal lacks");
-  await done(...pages.map(({ context }) => context));
+  const otherRequests = pages.flatMap(({ requestLines }) => requestLines).filter((requestLine) => !Object.values(REQUEST_KINDS).some((kind) => kind.test(requestLine)));
+  console.log(`| files, hall and receipt keys | ${(otherRequests.length / PAGE_COUNT).toFixed(2)} | 0 | not simulated |`);
+  assert.deepEqual(otherRequests.filter((requestLine) => !NOT_SIMULATED.test(requestLine)), [], "the page sends requests that the rehearsal lacks");
+  await closeContexts(...pages.map(({ context }) => context));
   pages.forEach((page) => page.close());
 } finally {
   await rehearsal.stop("SIGKILL");
-  crowd.close();
+  rehearsalProxy.close();
   await browser.close();
   await service.stop();
 }

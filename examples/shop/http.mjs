@@ -9,7 +9,7 @@ import { createServer } from "node:http";
 const MAX_BODY_BYTES = 1 << 20;
 
 /** An error whose message is shown to the client. */
-export class Refusal extends Error {
+export class HttpError extends Error {
   /**
    * @param {number} status
    * @param {string} title
@@ -27,17 +27,17 @@ export class Refusal extends Error {
  * @param {Record<Name, RegExp | string[]>} rules A pattern, or the allowed values.
  * @returns {Record<Name, string>}
  */
-export function fieldsOf({ text }, rules) {
+export function parseFields({ text }, rules) {
   let body;
   try {
     body = JSON.parse(text);
   } catch {
-    throw new Refusal(400, "The body is not JSON");
+    throw new HttpError(400, "The body is not JSON");
   }
   const entries = Object.entries(rules).map(([name, rule]) => {
     const value = body?.[name] ?? "";
     if (typeof value === "string" && (Array.isArray(rule) ? rule.includes(value) : rule.test(value))) return [name, value];
-    throw new Refusal(422, `Invalid ${name}`);
+    throw new HttpError(422, `Invalid ${name}`);
   });
   return Object.fromEntries(entries);
 }
@@ -52,15 +52,15 @@ export const serve = (routes) => createServer(async (request, response) => {
   };
   try {
     const handler = routes[`${request.method} ${request.url?.split("?")[0]}`];
-    if (!handler) throw new Refusal(404, "There is no such page");
+    if (!handler) throw new HttpError(404, "There is no such page");
     const chunks = [];
     let size = 0;
     for await (const chunk of request) if ((size += chunk.length) <= MAX_BODY_BYTES) chunks.push(chunk);
-    if (size > MAX_BODY_BYTES) throw new Refusal(413, "The body is too large");
+    if (size > MAX_BODY_BYTES) throw new HttpError(413, "The body is too large");
     const headers = /** @type {Record<string, string>} */ (request.headers);
     send(200, await handler({ text: Buffer.concat(chunks).toString(), headers }));
   } catch (error) {
-    if (error instanceof Refusal) return send(error.status, { title: error.message });
+    if (error instanceof HttpError) return send(error.status, { title: error.message });
     console.error(`${request.method} ${request.url}: ${error}`);
     send(503, { title: "The shop is temporarily unavailable" });
   }

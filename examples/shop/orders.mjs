@@ -87,7 +87,7 @@ export class Orders {
   }
 
   /** @param {string} charge */
-  ofCharge(charge) {
+  findByCharge(charge) {
     return this.#where("charge = ?", charge).at(0);
   }
 
@@ -95,7 +95,7 @@ export class Orders {
    * @param {string} opening
    * @param {string} booking
    */
-  ofBooking(opening, booking) {
+  findByBooking(opening, booking) {
     return this.#where("opening = ? AND booking = ?", opening, booking).at(0);
   }
 
@@ -115,7 +115,7 @@ export class Orders {
   }
 
   /** @returns {string[]} the openings in which a refund can become due */
-  openings() {
+  openingsWithBookings() {
     return this.#database.all("SELECT DISTINCT opening FROM orders WHERE state = 'booked'").map((row) => row.opening);
   }
 

@@ -20,7 +20,7 @@ const DECIMALS = new Map([
  * @param {string} discount
  * @returns {Record<string, Money>} the `paid` field of a booking
  */
-export function amountsOf(items, discount) {
+export function discountedAmounts(items, discount) {
   const percent = DISCOUNTS.get(discount) ?? 0;
   return Object.fromEntries(items.map(({ seat, price: { amount, currency } }) => (
     [seat, { amount: amount - Math.round(amount * percent / 100), currency }])));
@@ -33,7 +33,7 @@ export function amountsOf(items, discount) {
 export const totalOf = (amounts) => Object.values(amounts).reduce((sum, next) => ({ ...sum, amount: sum.amount + next.amount }));
 
 /** @param {Money} money */
-export function format({ amount, currency }) {
+export function formatMoney({ amount, currency }) {
   const decimals = [...DECIMALS].find(([, codes]) => codes.includes(currency))?.[0] ?? 2;
   return new Intl.NumberFormat("en", { style: "currency", currency, minimumFractionDigits: decimals }).format(amount / 10 ** decimals);
 }

@@ -10,7 +10,7 @@ import { Database } from "./database.mjs";
  * charge and refund. `transfer` waits for the customer.
  */
 export const CARDS = ["good", "declined", "slow", "twice", "timeout", "transfer"];
-const SLOW_MS = 8_000;
+const SLOW_CARD_DELAY_MS = 8_000;
 
 const SCHEMA = `
   CREATE TABLE IF NOT EXISTS charges (
@@ -21,11 +21,11 @@ const SCHEMA = `
   CREATE INDEX IF NOT EXISTS refunds_by_charge ON refunds (charge);`;
 
 export class Provider {
-  #books;
+  #database;
 
   /** @param {string} file */
   constructor(file) {
-    this.#books = new Database(file, SCHEMA);
+    this.#database = new Database(file, SCHEMA);
   }
 
   /**
@@ -36,11 +36,11 @@ export class Provider {
   async charge(key, { amount, currency, card, expiresAt }) {
     // A transfer fails at its deadline, unless `settleTransfer` comes first.
     const outcome = card === "declined" || card === "transfer" ? "failed" : "succeeded";
-    const settlesAt = expiresAt ?? (card === "slow" ? Date.now() + SLOW_MS : 0);
-    const isNew = this.#books.run(
+    const settlesAt = expiresAt ?? (card === "slow" ? Date.now() + SLOW_CARD_DELAY_MS : 0);
+    const isNew = this.#database.run(
       "INSERT INTO charges VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (key) DO NOTHING",
       `ch_${randomUUID()}`, key, amount, currency, card, outcome, settlesAt, card === "twice" ? 2 : 1);
-    const [charge] = this.#books.all("SELECT * FROM charges WHERE key = ?", key);
+    const [charge] = this.#database.all("SELECT * FROM charges WHERE key = ?", key);
     if (charge.amount !== amount || charge.currency !== currency) throw new Error("provider: the key was used for another charge");
     if (isNew && card === "timeout") throw new Error("provider: timeout");
     return charge.id;
@@ -51,7 +51,7 @@ export class Provider {
    * @returns {Promise<"pending" | "succeeded" | "failed">}
    */
   async status(id) {
-    const charge = this.#charge(id);
+    const charge = this.#findCharge(id);
     return charge.settles_at > Date.now() ? "pending" : charge.outcome;
   }
 
@@ -62,13 +62,13 @@ export class Provider {
    */
   async refund(key, id, amount) {
     if (await this.status(id) !== "succeeded") throw new Error("provider: the charge has not succeeded");
-    const [earlier] = this.#books.all("SELECT * FROM refunds WHERE key = ?", key);
-    if (earlier?.charge === id && earlier.amount === amount) return;
-    if (earlier) throw new Error("provider: the key was used for another refund");
-    const charge = this.#charge(id);
-    const [{ refunded }] = this.#books.all("SELECT total(amount) AS refunded FROM refunds WHERE charge = ?", id);
+    const [existing] = this.#database.all("SELECT * FROM refunds WHERE key = ?", key);
+    if (existing?.charge === id && existing.amount === amount) return;
+    if (existing) throw new Error("provider: the key was used for another refund");
+    const charge = this.#findCharge(id);
+    const [{ refunded }] = this.#database.all("SELECT total(amount) AS refunded FROM refunds WHERE charge = ?", id);
     if (amount <= 0 || refunded + amount > charge.amount) throw new Error("provider: the amount cannot be refunded");
-    this.#books.run("INSERT INTO refunds VALUES (?, ?, ?)", key, id, amount);
+    this.#database.run("INSERT INTO refunds VALUES (?, ?, ?)", key, id, amount);
     if (charge.card === "timeout") throw new Error("provider: timeout");
   }
 
@@ -78,23 +78,23 @@ export class Provider {
    * @param {boolean} arrives
    */
   settleTransfer(id, arrives) {
-    this.#books.run(
+    this.#database.run(
       "UPDATE charges SET outcome = ?, settles_at = 0 WHERE id = ? AND card = 'transfer' AND settles_at > ?",
       arrives ? "succeeded" : "failed", id, Date.now());
   }
 
   /** @param {string} url */
   async sendCallbacks(url) {
-    for (const { id } of this.#books.all("SELECT id FROM charges WHERE callbacks > 0 AND settles_at <= ?", Date.now())) {
+    for (const { id } of this.#database.all("SELECT id FROM charges WHERE callbacks > 0 AND settles_at <= ?", Date.now())) {
       const response = await fetch(url, { method: "POST", body: JSON.stringify({ charge: id }), signal: AbortSignal.timeout(10_000) });
       await response.arrayBuffer();
-      if (response.ok) this.#books.run("UPDATE charges SET callbacks = callbacks - 1 WHERE id = ?", id);
+      if (response.ok) this.#database.run("UPDATE charges SET callbacks = callbacks - 1 WHERE id = ?", id);
     }
   }
 
   /** @param {string} id */
-  #charge(id) {
-    const [charge] = this.#books.all("SELECT * FROM charges WHERE id = ?", id);
+  #findCharge(id) {
+    const [charge] = this.#database.all("SELECT * FROM charges WHERE id = ?", id);
     if (!charge) throw new Error("provider: unknown charge");
     return charge;
   }

@@ -47,8 +47,8 @@ export class Settlement {
    * @param {{booking: string, refund: string}} due
    * @returns {Order | undefined} the order to advance
    */
-  noteRefund(opening, { booking, refund }) {
-    const order = this.#orders.ofBooking(opening, booking);
+  recordRefund(opening, { booking, refund }) {
+    const order = this.#orders.findByBooking(opening, booking);
     if (order) this.#orders.addRefund(order, refund);
     return order;
   }
@@ -61,9 +61,9 @@ export class Settlement {
   /** Finds what a lost callback or webhook would have reported. */
   async reconcile() {
     for (const order of this.#orders.pending()) await this.advance(order);
-    for (const opening of this.#orders.openings()) {
+    for (const opening of this.#orders.openingsWithBookings()) {
       try {
-        for await (const due of this.#usher.refunds(opening, { state: "due" })) this.noteRefund(opening, due);
+        for await (const dueRefund of this.#usher.refunds(opening, { state: "due" })) this.recordRefund(opening, dueRefund);
       } catch (error) {
         console.error(`refunds of ${opening}: ${error}`);
       }
@@ -72,10 +72,10 @@ export class Settlement {
 
   /** @param {string} reference */
   async #run(reference) {
-    const read = () => /** @type {Order} */ (this.#orders.get(reference));
+    const loadOrder = () => /** @type {Order} */ (this.#orders.get(reference));
     try {
-      for (let order = read(), changes; (changes = await this.#step(order)); order = read()) this.#orders.update(order, changes);
-      for (const refund of this.#orders.refundsOf(read())) await this.#refund(read(), refund);
+      for (let order = loadOrder(), changes; (changes = await this.#step(order)); order = loadOrder()) this.#orders.update(order, changes);
+      for (const refund of this.#orders.refundsOf(loadOrder())) await this.#refund(loadOrder(), refund);
       this.#orders.setProblem(reference, null);
     } catch (error) {
       if (this.#orders.setProblem(reference, String(error))) console.error(`order ${reference} will be retried: ${error}`);
@@ -152,13 +152,13 @@ export class Settlement {
   async #refund(order, { refund, state, amount }) {
     if (state === "due") {
       // A webhook can be days old. The list shows whether staff have paid the refund meanwhile.
-      const listed = await this.#listed(order, refund);
+      const listedRefund = await this.#fetchRefund(order, refund);
       // Known for every booking that states `paid`.
-      if (!listed.amount) throw new Error(`refund ${refund} has no amount`);
-      amount = listed.amount.amount;
-      if (listed.state === "due") await this.#provider.refund(refund, String(order.charge), listed.amount.amount);
+      if (!listedRefund.amount) throw new Error(`refund ${refund} has no amount`);
+      amount = listedRefund.amount.amount;
+      if (listedRefund.state === "due") await this.#provider.refund(refund, String(order.charge), listedRefund.amount.amount);
       // Stored before usher is called, because usher may be down for longer than the provider remembers the key.
-      state = listed.state === "due" ? "sent" : "manual";
+      state = listedRefund.state === "due" ? "sent" : "manual";
       this.#orders.updateRefund({ refund, state, amount });
     }
     if (state === "sent") {
@@ -171,9 +171,9 @@ export class Settlement {
    * @param {Order} order
    * @param {string} refund
    */
-  async #listed({ opening, charge }, refund) {
-    for await (const listed of this.#usher.refunds(opening, { payment_reference: String(charge) })) {
-      if (listed.refund === refund) return listed;
+  async #fetchRefund({ opening, charge }, refund) {
+    for await (const listedRefund of this.#usher.refunds(opening, { payment_reference: String(charge) })) {
+      if (listedRefund.refund === refund) return listedRefund;
     }
     throw new Error(`refund ${refund} is not listed yet`);
   }

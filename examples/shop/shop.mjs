@@ -7,9 +7,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Webhook } from "standardwebhooks";
-import { Refusal, fieldsOf, serve } from "./http.mjs";
+import { HttpError, parseFields, serve } from "./http.mjs";
 import { Orders } from "./orders.mjs";
-import { DISCOUNTS, amountsOf, format, totalOf } from "./prices.mjs";
+import { DISCOUNTS, discountedAmounts, formatMoney, totalOf } from "./prices.mjs";
 import { CARDS, Provider } from "./provider.mjs";
 import { REPORTING_MARGIN_MS, Settlement } from "./settlement.mjs";
 import { Usher, UsherError } from "./usher.mjs";
@@ -26,11 +26,11 @@ if (!MERCHANT_KEY || !WEBHOOK_SECRET || !(retryMs > 0)) {
 /** The time that a customer has for a bank transfer. With the margin, it must fit the policy's `max_payment_s`. */
 const TRANSFER_MS = 3_600_000;
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
-const OPENING = /^[a-z0-9][a-z0-9-]{0,63}$/;
+const OPENING_ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
 const JWT = /^[\w-]+\.[\w-]+\.[\w-]+$/;
-const TICKET = /^[0-9a-f]{64}$/;
+const TICKET_ID = /^[0-9a-f]{64}$/;
 const EMAIL = /^[^\s@\p{C}]{1,64}@[^\s@\p{C}]{1,189}$/u;
-const DISCOUNT = [...DISCOUNTS.keys()];
+const DISCOUNT_CODES = [...DISCOUNTS.keys()];
 
 const orders = new Orders(join(DATA_DIR, "orders.db"));
 const provider = new Provider(join(DATA_DIR, "provider.db"));
@@ -38,13 +38,13 @@ const waitlist = new Waitlist(join(DATA_DIR, "waitlist.db"));
 const usher = new Usher(USHER, MERCHANT_KEY);
 const settlement = new Settlement(orders, usher, provider);
 const webhook = new Webhook(WEBHOOK_SECRET);
-const page = readFileSync(new URL("shop.html", import.meta.url));
+const paymentPage = readFileSync(new URL("shop.html", import.meta.url));
 const waitlistPage = readFileSync(new URL("waitlist.html", import.meta.url));
 
 /** @param {string} reference */
-function orderOf(reference) {
+function requireOrder(reference) {
   const order = orders.get(reference);
-  if (!order) throw new Refusal(404, "There is no such order");
+  if (!order) throw new HttpError(404, "There is no such order");
   return order;
 }
 
@@ -53,19 +53,19 @@ function orderOf(reference) {
  * @param {Incoming} request
  */
 async function checkout(request) {
-  const { pass, discount, ...ids } = fieldsOf(request, { opening: OPENING, hold: UUID, payment: UUID, pass: JWT, discount: DISCOUNT });
+  const { pass, discount, ...ids } = parseFields(request, { opening: OPENING_ID, hold: UUID, payment: UUID, pass: JWT, discount: DISCOUNT_CODES });
   const hold = await usher.startPayment(ids, pass).catch((error) => {
-    throw error instanceof UsherError && error.status < 500 ? new Refusal(error.status, error.problem.title ?? "Refused") : error;
+    throw error instanceof UsherError && error.status < 500 ? new HttpError(error.status, error.problem.title ?? "Refused") : error;
   });
-  if (hold.state !== "live" || !hold.paying) throw new Refusal(409, "This payment is over");
+  if (hold.state !== "live" || !hold.paying) throw new HttpError(409, "This payment is over");
   const items = hold.places.map(({ seat, zone, row, number, row_label, seat_label, ticket_type, price }) => {
-    if (!price) throw new Refusal(409, "A seat has no price");
+    if (!price) throw new HttpError(409, "A seat has no price");
     const name = [zone, row_label ?? (row && `row ${row}`), seat_label ?? `seat ${number || seat}`, ticket_type].filter(Boolean).join(", ");
     return { seat, name, price };
   });
-  const order = orders.create({ ...ids, items, paid: amountsOf(items, "") });
-  const sum = format(totalOf(order.state === "open" ? amountsOf(order.items, discount) : order.paid));
-  return { ...progressOf(order), sum, names: order.items.map(({ name }) => name), expires_at: hold.expires_at };
+  const order = orders.create({ ...ids, items, paid: discountedAmounts(items, "") });
+  const sum = formatMoney(totalOf(order.state === "open" ? discountedAmounts(order.items, discount) : order.paid));
+  return { ...publicOrderView(order), sum, names: order.items.map(({ name }) => name), expires_at: hold.expires_at };
 }
 
 /**
@@ -73,27 +73,27 @@ async function checkout(request) {
  * @param {Incoming} request
  */
 async function pay(request) {
-  const { reference, card, discount } = fieldsOf(request, { reference: UUID, card: CARDS, discount: DISCOUNT });
-  const order = orderOf(reference);
+  const { reference, card, discount } = parseFields(request, { reference: UUID, card: CARDS, discount: DISCOUNT_CODES });
+  const order = requireOrder(reference);
   if (order.state === "open") {
     // A slow payment needs its own id: usher's page has used `order.payment` without a deadline.
     const payBy = new Date(Date.now() + TRANSFER_MS + REPORTING_MARGIN_MS).toISOString();
     const slow = card === "transfer" ? { payment: randomUUID(), pay_by: payBy } : undefined;
-    orders.update(order, { state: slow ? "reserving" : "charging", card, slow, paid: amountsOf(order.items, discount) });
+    orders.update(order, { state: slow ? "reserving" : "charging", card, slow, paid: discountedAmounts(order.items, discount) });
   }
   await settlement.advance(order);
-  const advanced = orderOf(reference);
-  if (advanced.state === "open") throw new Refusal(409, "These seats cannot be kept for a bank transfer");
+  const updated = requireOrder(reference);
+  if (updated.state === "open") throw new HttpError(409, "These seats cannot be kept for a bank transfer");
   // The visitor must not leave without the transfer's details.
-  if (advanced.slow && ["reserving", "charging"].includes(advanced.state)) throw new Refusal(503, "Try again in a moment");
-  return progressOf(advanced);
+  if (updated.slow && ["reserving", "charging"].includes(updated.state)) throw new HttpError(503, "Try again in a moment");
+  return publicOrderView(updated);
 }
 
 /**
  * What the visitor may know of an order. At `back`, usher's page waits for the booking.
  * @param {import("./orders.mjs").Order} order
  */
-function progressOf({ reference, opening, state, slow }) {
+function publicOrderView({ reference, opening, state, slow }) {
   const result = state === "ending" || state === "declined" ? "#payment=declined" : "";
   const transferBy = slow && state === "pending" ? new Date(Date.parse(slow.pay_by) - REPORTING_MARGIN_MS) : null;
   return { reference, state, back: `${USHER}/openings/${opening}${result}`, transfer_by: transferBy };
@@ -103,19 +103,19 @@ function progressOf({ reference, opening, state, slow }) {
  * The callback only names a charge. Its outcome is fetched from the provider, so a forged or repeated one has no effect.
  * @param {Incoming} request
  */
-function providerCallback(request) {
-  const order = orders.ofCharge(fieldsOf(request, { charge: /^[\w-]{1,255}$/ }).charge);
+function handleProviderCallback(request) {
+  const order = orders.findByCharge(parseFields(request, { charge: /^[\w-]{1,255}$/ }).charge);
   if (order) void settlement.advance(order);
 }
 
 /** @param {Incoming} request */
 async function addContact(request) {
-  const { email, ...visitor } = fieldsOf(request, { opening: OPENING, ticket: TICKET, email: EMAIL });
+  const { email, ...visitor } = parseFields(request, { opening: OPENING_ID, ticket: TICKET_ID, email: EMAIL });
   const { state } = await usher.ticket(visitor).catch((error) => {
-    throw error instanceof UsherError && error.status === 404 ? new Refusal(404, "There is no such queue ticket") : error;
+    throw error instanceof UsherError && error.status === 404 ? new HttpError(404, "There is no such queue ticket") : error;
   });
   // If their turn has come meanwhile, usher's page says so.
-  if (state === "waiting" && !waitlist.add({ ...visitor, email })) throw new Refusal(409, "This queue ticket has too many addresses");
+  if (state === "waiting" && !waitlist.add({ ...visitor, email })) throw new HttpError(409, "This queue ticket has too many addresses");
   return { back: `${USHER}/openings/${visitor.opening}` };
 }
 
@@ -123,7 +123,7 @@ async function addContact(request) {
  * Replace `console.log` with your mail service. The link grants nothing: the place belongs to the visitor's browser.
  * @param {{opening: string, ticket: string, enter_by: string}} admitted
  */
-const announceTurn = (admitted) => waitlist.notify(admitted, async (email) => {
+const notifyAdmitted = (admitted) => waitlist.notify(admitted, async (email) => {
   console.log(`mail to ${email}: It is your turn. Open ${USHER}/openings/${admitted.opening} in the browser that you queued with, by ${admitted.enter_by}.`);
 });
 
@@ -131,22 +131,22 @@ const announceTurn = (admitted) => waitlist.notify(admitted, async (email) => {
  * Stores the refund before responding, and pays it afterwards: a slow response would delay the opening's next webhook.
  * @param {Incoming} request
  */
-async function usherWebhook({ text, headers }) {
+async function handleUsherWebhook({ text, headers }) {
   let event;
   try {
     event = /** @type {{type: string, data: any}} */ (webhook.verify(text, headers));
   } catch {
-    throw new Refusal(401, "Invalid signature");
+    throw new HttpError(401, "Invalid signature");
   }
-  if (event.type === "visitor.admitted") return announceTurn(event.data);
+  if (event.type === "visitor.admitted") return notifyAdmitted(event.data);
   if (event.type !== "refund.due" && event.type !== "booking.cancelled") return;
   const { opening, booking, refund } = event.data;
-  const order = refund && settlement.noteRefund(opening, { booking, refund });
+  const order = refund && settlement.recordRefund(opening, { booking, refund });
   if (order) void settlement.advance(order);
 }
 
 /** These routes have no authentication. Remove them, or put your staff login in front. */
-const demonstration = {
+const demoRoutes = {
   "GET /orders": () => orders.all().map((order) => {
     const [total, refunds] = [totalOf(order.paid), orders.refundsOf(order)];
     const refunded = refunds.reduce((sum, { amount }) => sum + (amount ?? 0), 0);
@@ -154,9 +154,9 @@ const demonstration = {
     return Object.assign(order, total, { state, seats: Object.keys(order.paid), refunded, refunds });
   }),
   "POST /bank": (/** @type {Incoming} */ request) => {
-    const { reference, transfer } = fieldsOf(request, { reference: UUID, transfer: ["arrives", "fails"] });
-    const { charge } = orderOf(reference);
-    if (!charge) throw new Refusal(409, "No transfer is expected");
+    const { reference, transfer } = parseFields(request, { reference: UUID, transfer: ["arrives", "fails"] });
+    const { charge } = requireOrder(reference);
+    if (!charge) throw new HttpError(409, "No transfer is expected");
     provider.settleTransfer(charge, transfer === "arrives");
   },
 };
@@ -165,7 +165,7 @@ const demonstration = {
  * @param {number} intervalMs
  * @param {() => Promise<void>} task
  */
-async function every(intervalMs, task) {
+async function runPeriodically(intervalMs, task) {
   for (;;) {
     await task().catch(console.error);
     await sleep(intervalMs);
@@ -173,19 +173,19 @@ async function every(intervalMs, task) {
 }
 
 const server = serve({
-  "GET /pay": () => page,
+  "GET /pay": () => paymentPage,
   "POST /checkout": checkout,
   "POST /pay": pay,
   "GET /waitlist": () => waitlistPage,
   "POST /waitlist": addContact,
-  "POST /provider": providerCallback,
-  "POST /usher": usherWebhook,
-  ...demonstration,
+  "POST /provider": handleProviderCallback,
+  "POST /usher": handleUsherWebhook,
+  ...demoRoutes,
 });
 await once(server.listen(Number(PORT), "127.0.0.1"), "listening");
-const site = `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
-console.log(`the shop is open at ${site}`);
-void every(retryMs, () => settlement.retry());
-void every(retryMs * 15, () => settlement.reconcile());
-void every(3_600_000, async () => waitlist.deleteExpired());
-void every(250, () => provider.sendCallbacks(`${site}/provider`));
+const baseUrl = `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}`;
+console.log(`the shop is open at ${baseUrl}`);
+void runPeriodically(retryMs, () => settlement.retry());
+void runPeriodically(retryMs * 15, () => settlement.reconcile());
+void runPeriodically(3_600_000, async () => waitlist.deleteExpired());
+void runPeriodically(250, () => provider.sendCallbacks(`${baseUrl}/provider`));

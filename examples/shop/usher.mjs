@@ -6,7 +6,7 @@ import { createClient } from "usher-client";
 /** @typedef {import("./orders.mjs").Order} Order */
 
 const TIMEOUT_MS = 15_000;
-const PAYMENT = "/v1/openings/{opening}/holds/{hold}/payments/{payment}";
+const PAYMENT_PATH = "/v1/openings/{opening}/holds/{hold}/payments/{payment}";
 
 /** An error response of usher, or of a proxy in front of it. */
 export class UsherError extends Error {
@@ -28,7 +28,7 @@ export class UsherError extends Error {
  * @template T
  * @param {Promise<{data?: T, error?: unknown, response: Response}>} call
  */
-async function dataOf(call) {
+async function unwrapResponse(call) {
   const { data, error, response } = await call;
   if (!response.ok || !data) throw new UsherError(response.status, error);
   return data;
@@ -36,7 +36,7 @@ async function dataOf(call) {
 
 export class Usher {
   #baseUrl;
-  #merchant;
+  #merchantClient;
 
   /**
    * @param {string} baseUrl
@@ -45,8 +45,8 @@ export class Usher {
   constructor(baseUrl, merchantKey) {
     this.#baseUrl = baseUrl;
     // Replaces the client's own retries: the shop's also work across restarts.
-    const once = (/** @type {Request} */ request) => fetch(request, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-    this.#merchant = createClient({ baseUrl, credential: merchantKey, fetch: once });
+    const fetchWithoutRetry = (/** @type {Request} */ request) => fetch(request, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    this.#merchantClient = createClient({ baseUrl, credential: merchantKey, fetch: fetchWithoutRetry });
   }
 
   /**
@@ -55,8 +55,8 @@ export class Usher {
    * @param {string} pass
    */
   startPayment(path, pass) {
-    const visitor = createClient({ baseUrl: this.#baseUrl, credential: pass });
-    return dataOf(visitor.PUT(PAYMENT, { params: { path }, body: {}, signal: AbortSignal.timeout(TIMEOUT_MS) }));
+    const visitorClient = createClient({ baseUrl: this.#baseUrl, credential: pass });
+    return unwrapResponse(visitorClient.PUT(PAYMENT_PATH, { params: { path }, body: {}, signal: AbortSignal.timeout(TIMEOUT_MS) }));
   }
 
   /**
@@ -64,7 +64,7 @@ export class Usher {
    * @param {NonNullable<Order["slow"]>} slow
    */
   startSlowPayment({ opening, hold }, { payment, pay_by }) {
-    return dataOf(this.#merchant.PUT(PAYMENT, { params: { path: { opening, hold, payment } }, body: { pay_by } }));
+    return unwrapResponse(this.#merchantClient.PUT(PAYMENT_PATH, { params: { path: { opening, hold, payment } }, body: { pay_by } }));
   }
 
   /**
@@ -72,18 +72,18 @@ export class Usher {
    * @param {string} payment
    */
   endPayment({ opening, hold }, payment) {
-    return dataOf(this.#merchant.DELETE(PAYMENT, { params: { path: { opening, hold, payment } } }));
+    return unwrapResponse(this.#merchantClient.DELETE(PAYMENT_PATH, { params: { path: { opening, hold, payment } } }));
   }
 
   /** @param {{opening: string, ticket: string}} path */
   ticket(path) {
-    return dataOf(this.#merchant.GET("/v1/openings/{opening}/tickets/{ticket}", { params: { path } }));
+    return unwrapResponse(this.#merchantClient.GET("/v1/openings/{opening}/tickets/{ticket}", { params: { path } }));
   }
 
   /** @param {Order} order */
   book({ opening, booking, hold, charge, reference, paid }) {
     const body = { hold, payment_reference: charge ?? reference, paid };
-    return dataOf(this.#merchant.PUT("/v1/openings/{opening}/bookings/{booking}", { params: { path: { opening, booking } }, body }));
+    return unwrapResponse(this.#merchantClient.PUT("/v1/openings/{opening}/bookings/{booking}", { params: { path: { opening, booking } }, body }));
   }
 
   /**
@@ -95,7 +95,7 @@ export class Usher {
     let cursor;
     do {
       const query = { ...filter, cursor };
-      const page = await dataOf(this.#merchant.GET("/v1/openings/{opening}/refunds", { params: { path: { opening }, query } }));
+      const page = await unwrapResponse(this.#merchantClient.GET("/v1/openings/{opening}/refunds", { params: { path: { opening }, query } }));
       // The route can also return CSV.
       if (typeof page === "string") throw new Error("usher: the list is not JSON");
       yield* page.refunds;
@@ -108,6 +108,6 @@ export class Usher {
    * @param {string} refund
    */
   markRefundPaid(opening, refund) {
-    return dataOf(this.#merchant.PUT("/v1/openings/{opening}/refunds/{refund}/payment", { params: { path: { opening, refund } } }));
+    return unwrapResponse(this.#merchantClient.PUT("/v1/openings/{opening}/refunds/{refund}/payment", { params: { path: { opening, refund } } }));
   }
 }

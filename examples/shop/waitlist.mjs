@@ -9,7 +9,7 @@ const SCHEMA = `CREATE TABLE IF NOT EXISTS contacts (
 /** Queue tickets are public, so a new address never replaces an earlier one. */
 const MAX_CONTACTS = 3;
 /** For visitors whose turn never comes. */
-const KEEP_DAYS = 180;
+const RETENTION_DAYS = 180;
 
 export class Waitlist {
   #database;
@@ -24,9 +24,9 @@ export class Waitlist {
    * @returns {boolean} false if the ticket has too many addresses
    */
   add({ opening, ticket, email }) {
-    const known = this.#emails(opening, ticket);
-    if (known.includes(email)) return true;
-    return known.length < MAX_CONTACTS && this.#database.run("INSERT INTO contacts (opening, ticket, email) VALUES (?, ?, ?)", opening, ticket, email);
+    const existing = this.#emails(opening, ticket);
+    if (existing.includes(email)) return true;
+    return existing.length < MAX_CONTACTS && this.#database.run("INSERT INTO contacts (opening, ticket, email) VALUES (?, ?, ?)", opening, ticket, email);
   }
 
   /**
@@ -42,7 +42,7 @@ export class Waitlist {
   }
 
   deleteExpired() {
-    this.#database.run("DELETE FROM contacts WHERE added < datetime('now', ?)", `-${KEEP_DAYS} days`);
+    this.#database.run("DELETE FROM contacts WHERE added < datetime('now', ?)", `-${RETENTION_DAYS} days`);
   }
 
   /**

@@ -4,7 +4,10 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { after, before, test } from "node:test";
-import { agree, books, goTo, joins, known, looksWhole, says, signIn, signedIn } from "./support/index.mjs";
+import {
+  assertAccessibleFullPage as looksWhole, confirmDialog as agree, goToScreen as goTo, joinAndBook as books,
+  joinQueue as joins, openConsole as signedIn, pollOpening as known, signIn, waitForText as says,
+} from "./support/index.mjs";
 import { DESKTOP, KEY, PHONE, Service, done, launch, open, visitor } from "./service.mjs";
 
 let service;

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { goTo, says, signedIn } from "./support/index.mjs";
-import { protectSites } from "./gate/acceptance.mjs";
+import { goToScreen as goTo, openConsole as signedIn, waitForText as says } from "./support/index.mjs";
+import { runGateAcceptanceTest as protectSites } from "./gate/acceptance.mjs";
 import { twoHalls } from "./halls.mjs";
 import { BINARY, DESKTOP, Service, done, launch, looksWell, open, scene, visitor } from "./service.mjs";
 

@@ -12,7 +12,7 @@ import { Service, tempDir } from "../support/index.mjs";
 const run = promisify(execFile);
 const ROOT = new URL("../../..", import.meta.url).pathname;
 
-const project = tempDir();
+const projectDir = tempDir();
 let service;
 before(async () => { service = await Service.start(); });
 after(() => service?.stop());
@@ -21,18 +21,18 @@ test("what usher says of itself is valid, each operation has a name of its own, 
   const document = await (await fetch(`${service.base}/openapi.json`)).json();
   const { valid, errors } = await new Validator().validate(document);
   assert.ok(valid, JSON.stringify(errors));
-  const names = Object.values(document.paths).flatMap((path) => Object.values(path).map(({ operationId }) => operationId)).filter(Boolean);
-  assert.deepEqual(names.filter((name, at) => names.indexOf(name) !== at), []);
+  const operationIds = Object.values(document.paths).flatMap((path) => Object.values(path).map(({ operationId }) => operationId)).filter(Boolean);
+  assert.deepEqual(operationIds.filter((name, index) => operationIds.indexOf(name) !== index), []);
   assert.equal(document.info.license.identifier, "Apache-2.0");
   await run(join(ROOT, "client/generate"), [service.base, "--check"]);
 });
 
 test("a frontend gets somebody a seat with the client, and its mistakes are found before it runs", async () => {
   const opening = await service.schedule({ opensInS: 1 });
-  const file = (name, text) => writeFile(join(project, name), text);
-  await file("package.json", JSON.stringify({ type: "module" }));
-  await run("npm", ["install", "--silent", "--no-audit", "--no-fund", ROOT], { cwd: project });
-  const program = (seats) => `
+  const writeProjectFile = (name, text) => writeFile(join(projectDir, name), text);
+  await writeProjectFile("package.json", JSON.stringify({ type: "module" }));
+  await run("npm", ["install", "--silent", "--no-audit", "--no-fund", ROOT], { cwd: projectDir });
+  const programSource = (seats) => `
     import { createClient, newSecret, ticketOf } from "usher-client";
     const opening = ${JSON.stringify(opening)};
     const credential = newSecret();
@@ -50,12 +50,12 @@ test("a frontend gets somebody a seat with the client, and its mistakes are foun
       body: { showing: "evening", seats: ${seats} },
     });
     console.log(held.data?.seats.join());`;
-  await file("good.ts", program('["G7"]'));
-  await file("wrong.ts", program('"G7"'));
-  const check = (name) => run(join(ROOT, "node_modules/.bin/tsc"), ["--noEmit", "--strict", "--skipLibCheck", "--target", "es2022", "--module", "nodenext", name], { cwd: project });
-  await check("good.ts");
-  await assert.rejects(check("wrong.ts"), ({ stdout }) => /'string' is not assignable/.test(stdout));
-  await file("good.js", program('["G7"]'));
-  const { stdout } = await run(process.execPath, ["good.js"], { cwd: project });
+  await writeProjectFile("good.ts", programSource('["G7"]'));
+  await writeProjectFile("wrong.ts", programSource('"G7"'));
+  const typeCheck = (name) => run(join(ROOT, "node_modules/.bin/tsc"), ["--noEmit", "--strict", "--skipLibCheck", "--target", "es2022", "--module", "nodenext", name], { cwd: projectDir });
+  await typeCheck("good.ts");
+  await assert.rejects(typeCheck("wrong.ts"), ({ stdout }) => /'string' is not assignable/.test(stdout));
+  await writeProjectFile("good.js", programSource('["G7"]'));
+  const { stdout } = await run(process.execPath, ["good.js"], { cwd: projectDir });
   assert.equal(stdout.trim(), "G7");
 });

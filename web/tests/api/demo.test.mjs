@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import {
-  BINARY, KEY, PATIENCE_MS, Subprocess, enterAndHold, inHours, joins, known, serviceAt, tempDir,
+  BINARY, OPERATOR_KEY, Subprocess, TIMEOUT_MS, enterAndHold, inHours, joinQueue, pollOpening, serviceAt, tempDir,
 } from "../support/index.mjs";
 
 /** @typedef {import("../support/index.mjs").Service} Service */
@@ -19,10 +19,10 @@ const FIRST_COMMAND = README.split("```sh\n")[1].split("\n")[0];
 /** Runs the README's first command in `cwd`.
  * @param {import("node:test").TestContext} t
  * @param {string} cwd */
-function start(t, cwd) {
+function startDemo(t, cwd) {
   const env = {
     USHER_HTTP__LISTEN: "127.0.0.1:0",
-    USHER_AUTH__OPERATOR_KEY: KEY,
+    USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY,
     // The test's own join gets 429 if any join of the crowd counts.
     USHER_LIMITS__JOINS_PER_ADDRESS_PER_MINUTE: "1",
     USHER_LIMITS__JOINS_PER_OPENING_PER_SECOND: "1",
@@ -34,7 +34,7 @@ function start(t, cwd) {
 
   /** The next line that contains `text`.
    * @param {string} text */
-  const printed = (text) => usher.waitUntil(`it prints "${text}"`, () => {
+  const nextLineContaining = (text) => usher.waitUntil(`it prints "${text}"`, () => {
     const lines = usher.stdout.split("\n").slice(linesRead, -1);
     const index = lines.findIndex((line) => line.includes(text));
     linesRead += index + 1;
@@ -43,9 +43,9 @@ function start(t, cwd) {
 
   return {
     /** The next instructions in the terminal. */
-    async instructions() {
-      const url = new URL((await printed("/openings/")).split(" ").at(-1) ?? "");
-      return { service: serviceAt(url.origin), opening: url.pathname.split("/")[2], audit: await printed(" audit ") };
+    async nextInstructions() {
+      const url = new URL((await nextLineContaining("/openings/")).split(" ").at(-1) ?? "");
+      return { service: serviceAt(url.origin), opening: url.pathname.split("/")[2], auditCommand: await nextLineContaining(" audit ") };
     },
     interrupt: async () => assert.equal(await usher.stop("SIGINT"), 0),
   };
@@ -54,54 +54,54 @@ function start(t, cwd) {
 /** The opening's status, once the crowd is in its queue.
  * @param {Service} service
  * @param {string} opening */
-const crowded = (service, opening) => known(service, opening, "", ({ lobby, waiting }) => lobby + waiting >= 5);
+const waitForCrowd = (service, opening) => pollOpening(service, opening, "", ({ lobby, waiting }) => lobby + waiting >= 5);
 
 /** Leaves one hall of 20 seats on sale, which the crowd fills in seconds.
  * @param {Service} service
  * @param {{showing: string, starts_at: string}[]} showings */
 async function sellOnlySmallHall(service, showings) {
-  const seats = Array.from({ length: 20 }, (_, at) => ({ seat_guid: `A${at + 1}`, category: "All" }));
+  const seats = Array.from({ length: 20 }, (_, index) => ({ seat_guid: `A${index + 1}`, category: "All" }));
   const seating = { name: "Small", categories: [{ name: "All" }], zones: [{ rows: [{ row_number: "A", seats }] }] };
   await service.operate("PUT", "demo/plans/small", { seating });
   await service.operate("PUT", "demo/showings/small", { title: "Small", plan: "small", starts_at: showings[0].starts_at });
   for (const { showing } of showings) await service.operate("PATCH", `demo/showings/${showing}`, { cancelled: true });
 }
 
-test("after a restart the demo's crowd buys and leaves seats for a person, and after a close it starts over", { timeout: 5 * PATIENCE_MS }, async (t) => {
+test("after a restart the demo's crowd buys and leaves seats for a person, and after a close it starts over", { timeout: 5 * TIMEOUT_MS }, async (t) => {
   const cwd = tempDir("usher's demo ");
-  const first = start(t, cwd);
-  const { title, showings } = await crowded((await first.instructions()).service, "demo");
+  const firstRun = startDemo(t, cwd);
+  const { title, showings } = await waitForCrowd((await firstRun.nextInstructions()).service, "demo");
   assert.match(title, /^Simulated/);
-  await first.interrupt();
+  await firstRun.interrupt();
 
-  const second = start(t, cwd);
-  const { service, opening, audit } = await second.instructions();
+  const secondRun = startDemo(t, cwd);
+  const { service, opening, auditCommand } = await secondRun.nextInstructions();
   assert.equal(opening, "demo");
   await sellOnlySmallHall(service, showings);
   // On a slow machine it has opened by itself.
   await service.openNow("demo").catch((error) => assert.match(error.message, /lobby-closed/));
 
-  const { bookings } = await known(service, "demo", "/bookings?showing=small&state=cancelled", ({ total }) => total > 0);
+  const { bookings } = await pollOpening(service, "demo", "/bookings?showing=small&state=cancelled", ({ total }) => total > 0);
   assert.match(bookings[0].payment_reference, /^simulated-\d+$/);
-  const { seats } = await known(service, "demo", "/showings/small/seats");
+  const { seats } = await pollOpening(service, "demo", "/showings/small/seats");
   assert.ok(seats.filter((/** @type {{state: string}} */ { state }) => state === "free").length >= 6, JSON.stringify(seats));
   // So that a slow machine cannot make the test miss its turn.
   await service.operate("PATCH", "demo/policy", { enter_within_s: 3_600 });
-  const person = await joins(service, "demo");
-  const { ticket, asks } = person;
-  const { position, number } = await known(service, "demo", `/tickets/${ticket}`);
+  const person = await joinQueue(service, "demo");
+  const { ticket, send } = person;
+  const { position, number } = await pollOpening(service, "demo", `/tickets/${ticket}`);
   assert.ok(number > 0 && position <= 61, `number ${number} at position ${position}`);
-  const { stdout } = await promisify(execFile)("/bin/sh", ["-c", audit], { cwd: "/", env: {} });
+  const { stdout } = await promisify(execFile)("/bin/sh", ["-c", auditCommand], { cwd: "/", env: {} });
   assert.match(stdout, /Every rule held/);
 
   await service.operate("PATCH", "demo/policy", { admissions_per_minute: null });
   const hold = await enterAndHold(service, "demo", person, { showing: "small", best: { count: 1, relax: "single" } });
-  assert.equal((await asks("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" })).state, "booked");
+  assert.equal((await send("PUT", `bookings/${randomUUID()}`, { hold, payment_reference: "none" })).state, "booked");
 
   await service.operate("PUT", "demo-2", { title: "An operator's own", opens_at: inHours(1), closes_at: showings[0].starts_at });
   await service.operate("POST", "demo/close");
-  assert.equal((await second.instructions()).opening, "demo-3");
-  await crowded(service, "demo-3");
-  assert.equal((await known(service, "demo-2")).lobby, 0);
-  await second.interrupt();
+  assert.equal((await secondRun.nextInstructions()).opening, "demo-3");
+  await waitForCrowd(service, "demo-3");
+  assert.equal((await pollOpening(service, "demo-2")).lobby, 0);
+  await secondRun.interrupt();
 });

@@ -10,13 +10,13 @@ import { inKorean } from "../../console/localization/problems.js";
 import { byPosition } from "../../console/door/seat-order.js";
 import { typeFault, typedTypes } from "../../console/prices/ticket-types.js";
 import { byVenue } from "../../console/report/venue-groups.js";
-import { won } from "../support/fixtures.mjs";
+import { krw } from "../support/fixtures.mjs";
 
 test("a typed price is in whole euros or won, and none where it could be misread", () => {
-  const amounts = (currency, ...texts) => texts.map((text) => priceOf(text, currency)?.amount ?? null);
-  assert.deepEqual(amounts("EUR", "50", "19,9", " 19.99 ", "0", "1,000.00"), [5_000, 1_990, 1_999, 0, 100_000]);
-  assert.deepEqual(amounts("EUR", "1.000", "1,000", "-5", "1e3"), [null, null, null, null]);
-  assert.deepEqual(amounts("KRW", "27000", "27,000", "27.000", "27,00"), [27_000, 27_000, null, null]);
+  const parseAmounts = (currency, ...texts) => texts.map((text) => priceOf(text, currency)?.amount ?? null);
+  assert.deepEqual(parseAmounts("EUR", "50", "19,9", " 19.99 ", "0", "1,000.00"), [5_000, 1_990, 1_999, 0, 100_000]);
+  assert.deepEqual(parseAmounts("EUR", "1.000", "1,000", "-5", "1e3"), [null, null, null, null]);
+  assert.deepEqual(parseAmounts("KRW", "27000", "27,000", "27.000", "27,00"), [27_000, 27_000, null, null]);
 });
 
 test("a seat is sold at the types that list its category, and a showing's prices override the plan's", () => {
@@ -24,26 +24,26 @@ test("a seat is sold at the types that list its category, and a showing's prices
   const plan = priceListOf({
     seating: { zones: [{ rows: [{ seats }] }] },
     details: {
-      category_prices: { Front: won(10), Box: won(30) }, seat_prices: { A2: won(5) },
-      ticket_types: [{ name: "Adult" }, { name: "Youth", category_prices: { Front: won(8) } }],
+      category_prices: { Front: krw(10), Box: krw(30) }, seat_prices: { A2: krw(5) },
+      ticket_types: [{ name: "Adult" }, { name: "Youth", category_prices: { Front: krw(8) } }],
     },
   });
-  const fares = (own) => seats.map(({ seat_guid: id }) => faresOf(overridden(plan, own), id).map(({ type, price }) => `${type} ${price?.amount}`).join());
-  assert.deepEqual(fares({}), ["Adult 10,Youth 8", "Adult 5,Youth 5", "Adult 30", "Adult undefined"]);
-  const own = { category_prices: { Front: won(12) }, ticket_types: [{ name: "Full" }, { name: "Senior", category_prices: { Box: won(20) } }] };
-  assert.deepEqual(fares(own), ["Full 12", "Full 5", "Full 30,Senior 20", "Full undefined"]);
+  const faresWith = (overrides) => seats.map(({ seat_guid: id }) => faresOf(overridden(plan, overrides), id).map(({ type, price }) => `${type} ${price?.amount}`).join());
+  assert.deepEqual(faresWith({}), ["Adult 10,Youth 8", "Adult 5,Youth 5", "Adult 30", "Adult undefined"]);
+  const overrides = { category_prices: { Front: krw(12) }, ticket_types: [{ name: "Full" }, { name: "Senior", category_prices: { Box: krw(20) } }] };
+  assert.deepEqual(faresWith(overrides), ["Full 12", "Full 5", "Full 30,Senior 20", "Full undefined"]);
 });
 
 test("a ticket type needs a name of its own and, unless it is the default, a price", () => {
-  const fault = (name, prices) => typeFault(typedTypes([{ name: "Adult" }, { name, category_prices: prices }]), "KRW");
-  assert.deepEqual([fault("Youth", { Front: won(0) }), fault(" ", {}), fault("Adult ", {}), fault("Youth", {})],
+  const validate = (name, prices) => typeFault(typedTypes([{ name: "Adult" }, { name, category_prices: prices }]), "KRW");
+  assert.deepEqual([validate("Youth", { Front: krw(0) }), validate(" ", {}), validate("Adult ", {}), validate("Youth", {})],
     [false, "A ticket type needs a name", "Two ticket types are called Adult", "A price for Youth is missing or unclear"]);
 });
 
 test("a party that arrives separately did not come in twice", () => {
-  const entries = (...lists) => lists.map((seats) => ({ seats }));
-  assert.deepEqual(seatsIn(entries(["A2"]), ["A1", "A2"]), ["A2"]);
-  assert.deepEqual([[["A1"], ["A2"]], [["A1"], ["A1"]], [["A1"], []]].map((lists) => cameTwice(entries(...lists), ["A1", "A2"])), [false, true, true]);
+  const checkIns = (...lists) => lists.map((seats) => ({ seats }));
+  assert.deepEqual(seatsIn(checkIns(["A2"]), ["A1", "A2"]), ["A2"]);
+  assert.deepEqual([[["A1"], ["A2"]], [["A1"], ["A1"]], [["A1"], []]].map((lists) => cameTwice(checkIns(...lists), ["A1", "A2"])), [false, true, true]);
 });
 
 test("rows sort A, B, Z, AA, and seats by their number", () => {
@@ -63,13 +63,13 @@ test("a new draft asks for payment only where there is a shop, and an old one is
   for (const hasShop of [true, false]) assert.deepEqual(warnings(blank("key", "UTC", hasShop), hasShop), []);
   assert.deepEqual([true, false].map((hasShop) => blank("key", "UTC", hasShop).policy.payment), ["merchant", "none"]);
   const stored = { halls: [], showings: [{ hall: "hall" }], policy: { payment: "merchant", only_while_seats_last: false, sold_until_s: 86_400 } };
-  const old = completed(stored, blank("key", "UTC", false));
-  assert.deepEqual([old.poster, old.policy.max_payment_s, old.showings[0].ends], ["", null, { local: "" }]);
-  assert.match(warnings(old, false).join("\n"), /^Fans cannot pay.*\nPeople are called in.*\nShowings stay on sale.*$/);
+  const migrated = completed(stored, blank("key", "UTC", false));
+  assert.deepEqual([migrated.poster, migrated.policy.max_payment_s, migrated.showings[0].ends], ["", null, { local: "" }]);
+  assert.match(warnings(migrated, false).join("\n"), /^Fans cannot pay.*\nPeople are called in.*\nShowings stay on sale.*$/);
 });
 
 test("a problem is told in Korean, with the English detail only where that names the cause", () => {
-  const told = (kind, more) => inKorean({ type: `urn:usher:problem:${kind}`, title: "Title", detail: "too long", ...more });
-  assert.equal(told("seats-taken", { seats: [{ seat: "G7", why: "held" }] }), "선택할 수 없는 좌석이 있습니다. (G7)");
-  assert.equal(told("invalid", { field: "title" }), "입력한 값이 올바르지 않습니다. (too long)");
+  const translate = (kind, fields) => inKorean({ type: `urn:usher:problem:${kind}`, title: "Title", detail: "too long", ...fields });
+  assert.equal(translate("seats-taken", { seats: [{ seat: "G7", why: "held" }] }), "선택할 수 없는 좌석이 있습니다. (G7)");
+  assert.equal(translate("invalid", { field: "title" }), "입력한 값이 올바르지 않습니다. (too long)");
 });

@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, KEY, PHONE, agree, done, drop, goTo, hallsWithTypes, joinAndEnter, known, looksWell, open, says, signIn,
-  signedIn, startBrowserAndService, toStep, twoHalls, utf16, visitor, waitForState,
+  DESKTOP, OPERATOR_KEY, PHONE, assertAccessible, closeContexts, confirmDialog, dropFile, goToScreen, goToStep,
+  hallsWithTicketTypes, joinAndEnter, newContext, openConsole, openPage, pollOpening, signIn, startBrowserAndService,
+  twoHalls, utf16, waitForState, waitForText,
 } from "../support/index.mjs";
 import { instants } from "../../console/localization/venue-time.js";
 
@@ -15,201 +16,201 @@ const YEAR = new Date().getFullYear() + 1;
 const lastSunday = (month) => `${YEAR}-${month}-${31 - new Date(`${YEAR}-${month}-31`).getUTCDay()}`;
 
 test("a time on a venue's clock is one moment, none, or two", () => {
-  const utc = (local, zone) => instants(local, zone).map((ms) => new Date(ms).toISOString().slice(5, 16));
-  assert.deepEqual(utc("2026-01-01T00:00", "Asia/Kathmandu"), ["12-31T18:15"]);
-  assert.deepEqual(utc("2026-03-08T02:30", "America/New_York"), []);
-  assert.deepEqual(utc("2026-03-08T03:00", "America/New_York"), ["03-08T07:00"]);
-  assert.deepEqual(utc("2026-04-05T01:45", "Australia/Lord_Howe"), ["04-04T14:45", "04-04T15:15"]);
-  assert.deepEqual(utc("", "UTC"), []);
+  const toUtc = (local, zone) => instants(local, zone).map((ms) => new Date(ms).toISOString().slice(5, 16));
+  assert.deepEqual(toUtc("2026-01-01T00:00", "Asia/Kathmandu"), ["12-31T18:15"]);
+  assert.deepEqual(toUtc("2026-03-08T02:30", "America/New_York"), []);
+  assert.deepEqual(toUtc("2026-03-08T03:00", "America/New_York"), ["03-08T07:00"]);
+  assert.deepEqual(toUtc("2026-04-05T01:45", "Australia/Lord_Howe"), ["04-04T14:45", "04-04T15:15"]);
+  assert.deepEqual(toUtc("", "UTC"), []);
 });
 
 test("a draft names what it lacks, outlasts a reload, and is published as it was typed", async () => {
-  const halls = hallsWithTypes();
+  const halls = hallsWithTicketTypes();
   halls.showings[0].external_id = "OPER-2";
-  const earlier = await service.schedule({ halls });
-  await known(service, earlier);
-  const context = await visitor(browser, { ...DESKTOP, timezoneId: "America/Los_Angeles" });
-  const page = await signedIn(context, service, { screen: "new-opening" });
+  const existingOpening = await service.schedule({ halls });
+  await pollOpening(service, existingOpening);
+  const context = await newContext(browser, { ...DESKTOP, timezoneId: "America/Los_Angeles" });
+  const page = await openConsole(context, service, { screen: "new-opening" });
   await page.fill("[name=en]", "Zauberflöte <b>");
   await page.fill("[name=ko]", "마술피리");
-  await page.fill("[name=id]", earlier);
-  await says(page, ".steps", "is taken");
+  await page.fill("[name=id]", existingOpening);
+  await waitForText(page, ".steps", "is taken");
   await page.fill("[name=id]", "");
   await page.fill("[name=poster]", "https://example.com/flute.jpg");
 
-  await toStep(page, "when");
+  await goToStep(page, "when");
   await page.selectOption("[name=zone]", "Europe/Berlin");
   await page.fill("[name=opens]", `${lastSunday("03")}T02:30`);
-  await says(page, ".time", "There is no 02:30 that night");
+  await waitForText(page, ".time", "There is no 02:30 that night");
   await page.fill("[name=opens]", `${lastSunday("10")}T02:30`);
   await page.fill("[name=closes]", `${lastSunday("10")}T22:00`);
-  await says(page, ".steps", "It needs a time");
+  await waitForText(page, ".steps", "It needs a time");
   await page.selectOption("[name=later]", { label: "the second" });
-  await looksWell(page, "new-opening-when");
+  await assertAccessible(page, "new-opening-when");
 
-  await toStep(page, "hall");
+  await goToStep(page, "hall");
   const plan = JSON.stringify(twoHalls().plans.small);
-  await drop(page, ".dropzone", "Studio.json", plan.replace('"B4"', '"B3"'));
-  await says(page, "ul.fault", "B3");
+  await dropFile(page, ".dropzone", "Studio.json", plan.replace('"B4"', '"B3"'));
+  await waitForText(page, "ul.fault", "B3");
   assert.equal(await page.locator(".drop path.fault").count(), 2);
   await page.fill("[name=starts]", `${YEAR}-12-01T19:30`);
-  await looksWell(page, "new-opening-fault");
-  await toStep(page, "publish");
+  await assertAccessible(page, "new-opening-fault");
+  await goToStep(page, "publish");
   assert.equal(await page.locator("[name=publish]").count(), 0);
   await page.click(".missing >> text=Studio.json has a fault");
   await page.setInputFiles("[name=plan]", { name: "Studio.json", mimeType: "application/json", buffer: utf16(plan) });
   await page.fill("[name=seats]", "d1 D6");
   await page.click("[name=mark]");
-  await page.selectOption("[name=earlier]", earlier);
+  await page.selectOption("[name=earlier]", existingOpening);
   await page.click(".earlier [value=large]");
   await page.fill("[data-hall=large] [name=starts]", `${YEAR}-12-02T19:30`);
   await page.fill("[data-hall=large] [name=ends]", `${YEAR}-12-02T19:00`);
-  await says(page, ".steps", "must end after it begins");
+  await waitForText(page, ".steps", "must end after it begins");
   await page.fill("[data-hall=large] [name=ends]", `${YEAR}-12-02T22:00`);
   await page.fill("[data-hall=large] [name=venue]", "Oper");
   await page.fill("[data-hall=large] [name=externalId]", " OPER-2");
 
-  await toStep(page, "prices");
+  await goToStep(page, "prices");
   await page.selectOption("[data-hall=studio] [name=currency]", "EUR");
-  await drop(page, "[data-hall=studio]", "preise.csv", "Front;19,50\r\nA1;5\r\n");
-  await says(page, "[data-hall=studio] td", "€19.50");
-  await says(page, ".steps", "is missing or unclear");
+  await dropFile(page, "[data-hall=studio]", "preise.csv", "Front;19,50\r\nA1;5\r\n");
+  await waitForText(page, "[data-hall=studio] td", "€19.50");
+  await waitForText(page, ".steps", "is missing or unclear");
   await page.fill("[data-hall=studio] [aria-label=Standard]", "50");
   await page.click("[data-hall=studio] [name=add-type]");
   await page.keyboard.type("Child");
-  await says(page, ".steps", "A price for Child is missing");
+  await waitForText(page, ".steps", "A price for Child is missing");
   await page.fill("[data-hall=studio] [data-category=Front]", "9,50");
   assert.equal(await page.inputValue("[data-hall=large] [data-category=Prime]"), "20000");
-  await drop(page, "[data-hall=large]", "won.csv", "Prime;31.000\n");
-  await says(page, "ul.fault", "won.csv, line 1");
-  await looksWell(page, "new-opening-prices");
+  await dropFile(page, "[data-hall=large]", "won.csv", "Prime;31.000\n");
+  await waitForText(page, "ul.fault", "won.csv, line 1");
+  await assertAccessible(page, "new-opening-prices");
   await page.click("ul.fault >> text=₩31,000");
-  await says(page, "[data-hall=large] td", "₩31,000");
+  await waitForText(page, "[data-hall=large] td", "₩31,000");
 
-  await toStep(page, "rules");
+  await goToStep(page, "rules");
   await page.fill("[name=hold_for_s]", "0");
-  await says(page, ".steps", "From 1 to 1440 minutes");
+  await waitForText(page, ".steps", "From 1 to 1440 minutes");
   await page.fill("[name=hold_for_s]", "7");
   await page.check("[name=join]");
-  await toStep(page, "publish");
+  await goToStep(page, "publish");
   await page.reload();
-  await signIn(page, KEY);
+  await signIn(page, OPERATOR_KEY);
   assert.equal((await fetch(`${service.base}/v1/openings/zauberflote-b`)).status, 404);
-  await says(page, ".warnings", "Fans book without paying online");
-  await says(page, ".warnings", "The id OPER-2 is already used");
+  await waitForText(page, ".warnings", "Fans book without paying online");
+  await waitForText(page, ".warnings", "The id OPER-2 is already used");
   await page.click("[name=publish]");
-  await says(page, "dialog", earlier);
-  await agree(page);
+  await waitForText(page, "dialog", existingOpening);
+  await confirmDialog(page);
   assert.equal(await page.inputValue("dialog [name=link]"), `${service.base}/openings/zauberflote-b`);
   await page.keyboard.press("Escape");
-  await says(page, "h1", "Zauberflöte <b>");
+  await waitForText(page, "h1", "Zauberflöte <b>");
 
-  const published = (path) => known(service, "zauberflote-b", path);
-  const [status, { showings }, studio, large] = await Promise.all(["", "/showings", "/plans/studio", "/plans/large"].map(published));
+  const readPublished = (path) => pollOpening(service, "zauberflote-b", path);
+  const [status, { showings }, studio, large] = await Promise.all(["", "/showings", "/plans/studio", "/plans/large"].map(readPublished));
   assert.deepEqual([status.titles, Date.parse(status.opens_at)], [{ ko: "마술피리" }, Date.parse(`${lastSunday("10")}T01:30Z`)]);
-  assert.deepEqual(showings.map(({ plan, starts_at: at, time_zone: zone }) => `${plan} ${at.slice(5, 16)} ${zone}`).sort(),
+  assert.deepEqual(showings.map(({ plan, starts_at: startsAt, time_zone: zone }) => `${plan} ${startsAt.slice(5, 16)} ${zone}`).sort(),
     ["large 12-02T18:30 Europe/Berlin", "studio 12-01T18:30 Europe/Berlin"]);
   const euros = (amount) => ({ amount, currency: "EUR" });
   assert.deepEqual([studio.details.category_prices, studio.details.seat_prices], [{ Front: euros(1_950), Standard: euros(5_000) }, { A1: euros(500) }]);
   assert.deepEqual(studio.details.ticket_types, [{ name: "Adult", titles: { ko: "성인" } }, { name: "Child", category_prices: { Front: euros(950) } }]);
-  assert.deepEqual(large.details.ticket_types, hallsWithTypes().details.large.ticket_types);
-  const { venue, ends_at: ends, external_id: external } = showings.find(({ plan }) => plan === "large");
-  assert.deepEqual([status.poster, venue, Date.parse(ends)], ["https://example.com/flute.jpg", "Oper", Date.parse(`${YEAR}-12-02T21:00Z`)]);
-  assert.equal(external, "OPER-2");
+  assert.deepEqual(large.details.ticket_types, hallsWithTicketTypes().details.large.ticket_types);
+  const { venue, ends_at: endsAt, external_id: externalId } = showings.find(({ plan }) => plan === "large");
+  assert.deepEqual([status.poster, venue, Date.parse(endsAt)], ["https://example.com/flute.jpg", "Oper", Date.parse(`${YEAR}-12-02T21:00Z`)]);
+  assert.equal(externalId, "OPER-2");
   assert.deepEqual(studio.details.kinds, { D1: "wheelchair", D6: "wheelchair" });
   assert.deepEqual([large.details.category_prices.Prime.amount, large.details.category_prices.Front.amount, large.details.blocked], [31_000, 18_000, { A18: "broken" }]);
   // Every rule that nobody touched is usher's own default, but for the safe ones: no shop is set up here.
-  const policyOf = async (opening) => (await (await fetch(`${service.base}/v1/openings/${opening}/policy`, { headers: { authorization: `Bearer ${KEY}` } })).json()).policy;
+  const policyOf = async (opening) => (await (await fetch(`${service.base}/v1/openings/${opening}/policy`, { headers: { authorization: `Bearer ${OPERATOR_KEY}` } })).json()).policy;
   assert.deepEqual(await policyOf("zauberflote-b"), {
-    ...await policyOf(earlier), payment: "none", only_while_seats_last: true, sold_until_s: 0, hold_for_s: 420, join: "claim",
+    ...await policyOf(existingOpening), payment: "none", only_while_seats_last: true, sold_until_s: 0, hold_for_s: 420, join: "claim",
     max_per_source: 10, max_per_source_after_draw: 100, return_within_s: 600, waitlist_enter_within_s: 1_800, rejoin: true,
   });
-  await goTo(page, "new-opening");
+  await goToScreen(page, "new-opening");
   assert.equal(await page.locator(".drafts").count(), 0);
-  await done(context);
+  await closeContexts(context);
 });
 
 test("an operator with no files and default settings publishes a sale, and a fan buys a ticket", async () => {
-  const [office, phone] = [await visitor(browser, DESKTOP), await visitor(browser, PHONE)];
-  const page = await signedIn(office, service, { screen: "new-opening" });
+  const [operatorContext, fanContext] = [await newContext(browser, DESKTOP), await newContext(browser, PHONE)];
+  const page = await openConsole(operatorContext, service, { screen: "new-opening" });
   await page.fill("[name=en]", "First night");
-  await toStep(page, "when");
+  await goToStep(page, "when");
   await page.fill("[name=opens]", `${YEAR - 2}-01-01T10:00`);
   await page.fill("[name=closes]", `${YEAR}-12-01T18:00`);
 
-  await toStep(page, "hall");
+  await goToStep(page, "hall");
   await page.click("[name=make-hall]");
   await page.fill("[name=rows]", "5");
   await page.fill("[name=aisles]", "3, 9");
   await page.fill("[name=gaps]", "A1, A12");
   await page.fill("[name=wheelchair]", "A1");
-  await says(page, ".layout .fault", "no row or seat A1");
+  await waitForText(page, ".layout .fault", "no row or seat A1");
   await page.fill("[name=wheelchair]", "A2-3");
   await page.click("[name=add-category]");
   await page.fill("[data-category='1'] [name=category]", "Prime");
   await page.fill("[name=category-seats]", "D4-E9");
-  await says(page, ".made .facts", /58 seats.*Standard \(46\).*Prime \(12\).*Wheelchair spaces2/);
+  await waitForText(page, ".made .facts", /58 seats.*Standard \(46\).*Prime \(12\).*Wheelchair spaces2/);
   assert.equal(await page.locator(".drop [data-seat]").count(), 58);
   await page.fill("[name=starts]", `${YEAR}-12-01T19:30`);
-  await looksWell(page, "new-opening-made");
+  await assertAccessible(page, "new-opening-made");
 
-  await toStep(page, "prices");
+  await goToStep(page, "prices");
   await page.selectOption("[name=currency]", "KRW");
   await page.fill("[aria-label=Standard]", "15000");
   await page.fill("[aria-label=Prime]", "22,000");
-  await toStep(page, "publish");
+  await goToStep(page, "publish");
   await page.click("[name=publish]");
   const link = await page.inputValue("dialog [name=link]");
   await waitForState(service, "first-night", "", "open");
 
-  const fan = await open(phone, link);
-  await joinAndEnter(fan);
-  await fan.click("[data-seat=D5][data-state=free]");
-  await fan.click("#hold");
-  await fan.click("#held [name^=confirm]");
-  await says(fan, "#bookings", /D열 5번.*22,000원/s);
-  await fan.waitForSelector("#bookings .code path");
-  await done(office, phone);
+  const fanPage = await openPage(fanContext, link);
+  await joinAndEnter(fanPage);
+  await fanPage.click("[data-seat=D5][data-state=free]");
+  await fanPage.click("#hold");
+  await fanPage.click("#held [name^=confirm]");
+  await waitForText(fanPage, "#bookings", /D열 5번.*22,000원/s);
+  await fanPage.waitForSelector("#bookings .code path");
+  await closeContexts(operatorContext, fanContext);
 });
 
 test("a Korean operator answers the questions about a seat list and a price table, and reads their faults in Korean", async () => {
-  const context = await visitor(browser, PHONE);
-  const page = await signedIn(context, service, { screen: "new-opening", step: "hall" });
-  await drop(page, ".dropzone", "studio.csv", "행,열,등급\n1,1,R석\n1,2,R석\n2,1,S석\n2,2,S석");
-  await says(page, "ul.fault", "studio.csv 1번째 줄: 어느 칸에 열 정보가 있나요?");
+  const context = await newContext(browser, PHONE);
+  const page = await openConsole(context, service, { screen: "new-opening", step: "hall" });
+  await dropFile(page, ".dropzone", "studio.csv", "행,열,등급\n1,1,R석\n1,2,R석\n2,1,S석\n2,2,S석");
+  await waitForText(page, "ul.fault", "studio.csv 1번째 줄: 어느 칸에 열 정보가 있나요?");
   await page.click(".answers [value='row=1']");
   await page.click(".answers [value='seat=2']");
-  await says(page, ".beside", "4석, 2열");
+  await waitForText(page, ".beside", "4석, 2열");
 
-  await toStep(page, "prices");
-  await drop(page, "[data-hall=studio]", "요금.csv", "등급,가격\nVIP석,5000원");
-  await says(page, "ul.fault", "배치도에 없는 등급 또는 좌석입니다: VIP석");
-  await drop(page, "[data-hall=studio]", "요금.csv", "구분,평일(천 원),주말(천 원)\nR석,27,30\nS석,20,22\n합계,47,52");
+  await goToStep(page, "prices");
+  await dropFile(page, "[data-hall=studio]", "요금.csv", "등급,가격\nVIP석,5000원");
+  await waitForText(page, "ul.fault", "배치도에 없는 등급 또는 좌석입니다: VIP석");
+  await dropFile(page, "[data-hall=studio]", "요금.csv", "구분,평일(천 원),주말(천 원)\nR석,27,30\nS석,20,22\n합계,47,52");
   await page.check(".answers [value='3']");
-  await looksWell(page, "new-opening-columns");
+  await assertAccessible(page, "new-opening-columns");
   await page.click("[name=use-columns]");
   await page.click(".answers [value=thousands]");
-  await says(page, "[data-hall=studio] td", "30,000원");
-  await says(page, "[data-hall=studio] small", "4번째 줄");
-  await done(context);
+  await waitForText(page, "[data-hall=studio] td", "30,000원");
+  await waitForText(page, "[data-hall=studio] small", "4번째 줄");
+  await closeContexts(context);
 });
 
 test("a draft is thrown away when asked twice, and an engineer may still write JSON", async () => {
-  const context = await visitor(browser, PHONE);
-  const page = await signedIn(context, service, { screen: "new-opening" });
+  const context = await newContext(browser, PHONE);
+  const page = await openConsole(context, service, { screen: "new-opening" });
   await page.fill("[name=ko]", "초안");
-  await goTo(page, "new-opening");
+  await goToScreen(page, "new-opening");
   await page.click(".drafts button");
-  await agree(page);
+  await confirmDialog(page);
   await page.waitForSelector(".drafts li", { state: "detached" });
   await page.click(".json summary");
-  await looksWell(page, "new-opening-what");
+  await assertAccessible(page, "new-opening-what");
   await page.fill(".json [name=opening]", "by-json");
   await page.fill(".json textarea", "{");
   await page.click(".json button");
-  await says(page, "#answer", "올바른 JSON이 아닙니다");
+  await waitForText(page, "#answer", "올바른 JSON이 아닙니다");
   await page.fill(".json textarea", JSON.stringify({ title: "Written", opens_at: `${YEAR}-02-01T10:00:00Z`, closes_at: `${YEAR}-02-01T12:00:00Z` }));
   await page.click(".json button");
-  await says(page, "h1", "Written");
-  await done(context);
+  await waitForText(page, "h1", "Written");
+  await closeContexts(context);
 });

@@ -11,8 +11,8 @@ import { phaseFaults, phasesOf, typedPhases } from "../../console/rules/phases.j
 import { policyFaults, policyPatch } from "../../console/rules/policy.js";
 
 const MINUTE_MS = 60_000;
-const OPENS = Date.parse("2026-03-01T11:00:00Z");
-const iso = (/** @type {number} */ minutes) => new Date(OPENS + minutes * MINUTE_MS).toISOString();
+const OPENS_AT_MS = Date.parse("2026-03-01T11:00:00Z");
+const minutesAfterOpening = (/** @type {number} */ minutes) => new Date(OPENS_AT_MS + minutes * MINUTE_MS).toISOString();
 
 test("turning a rule off turns off the rules that need it, and no others", () => {
   const current = { ...blank("key", "UTC", false).policy, join: "claim", groups: ["fans"] };
@@ -31,15 +31,15 @@ test("turning a rule off turns off the rules that need it, and no others", () =>
 test("phases keep their exact times, are sent in order, and name their faults", () => {
   const zone = "Europe/Berlin";
   // Berlin's clocks show 02:30 at both.
-  const stored = ["2026-10-25T00:30:00.000Z", "2026-10-25T01:30:20.000Z"].map((at) => ({ starts_at: at, join: "claim", groups: ["fans"], max_seats: null }));
+  const stored = ["2026-10-25T00:30:00.000Z", "2026-10-25T01:30:20.000Z"].map((startsAt) => ({ starts_at: startsAt, join: "claim", groups: ["fans"], max_seats: null }));
   const [first, second] = typedPhases(stored, zone);
   assert.deepEqual(phasesOf([second, first], zone), stored);
   assert.deepEqual(phasesOf([{ ...second, starts: { local: "2026-10-25T12:00" }, join: "anyone" }], zone),
     [{ starts_at: "2026-10-25T11:00:00.000Z", join: "anyone", groups: [], max_seats: null }]);
 
-  const at = (/** @type {string} */ local) => ({ ...first, starts: { local } });
-  const typed = [first, first, at(""), at("2026-01-01T10:00"), at("2027-01-01T10:00"), { ...second, maxSeats: 0 }];
-  assert.deepEqual(phaseFaults(typed, zone, OPENS, Date.parse("2026-12-01T00:00Z")), [
+  const phaseAt = (/** @type {string} */ local) => ({ ...first, starts: { local } });
+  const phaseInputs = [first, first, phaseAt(""), phaseAt("2026-01-01T10:00"), phaseAt("2027-01-01T10:00"), { ...second, maxSeats: 0 }];
+  assert.deepEqual(phaseFaults(phaseInputs, zone, OPENS_AT_MS, Date.parse("2026-12-01T00:00Z")), [
     "2: another phase starts at the same time", "3: it needs a start time", "4: its start has passed",
     "5: it must start before the sale ends", "6: the seat limit must be from 1 to 100",
   ].map((text) => `Later phase ${text}`));
@@ -47,7 +47,7 @@ test("phases keep their exact times, are sent in order, and name their faults", 
 
 test("an external id is a duplicate within a draft or of another showing that is not cancelled", () => {
   const showing = (/** @type {string} */ name, /** @type {string | null} */ id, cancelled = false) =>
-    ({ showing: name, title: name, starts_at: iso(0), external_id: id, cancelled });
+    ({ showing: name, title: name, starts_at: minutesAfterOpening(0), external_id: id, cancelled });
   const published = [{ opening: "gala", title: "Gala", showings: [showing("early", "x"), showing("off", "y", true), showing("plain", null)] }];
   assert.deepEqual(duplicatesIn("new", [showing("a", "y"), showing("b", null), showing("c", null)], published), []);
   assert.deepEqual(duplicatesIn("new", [showing("a", "z"), showing("b", "z")], published), ["Several of these showings have the id z."]);
@@ -58,17 +58,17 @@ test("an external id is a duplicate within a draft or of another showing that is
 test("a sell-out is forecast from bookings less cancellations, and not while cancellations offset them", () => {
   /** The minutes until 1,000 seats are gone. @param {number[][]} counts Booked and cancelled, by minute */
   function forecast(counts) {
-    const minutes = counts.map(([booked, cancelled], at) => ({ minute: iso(at), booked, cancelled }));
-    const [booked, now] = [counts.reduce((sum, [more, fewer]) => sum + more - fewer, 0), OPENS + counts.length * MINUTE_MS];
-    const { goneAt } = paceOf(minutes, { booked, free: 1_000 - booked, held: 0 }, { state: "open", opens_at: iso(0), closes_at: iso(30 * 1_440) }, now);
+    const minutes = counts.map(([booked, cancelled], index) => ({ minute: minutesAfterOpening(index), booked, cancelled }));
+    const [booked, now] = [counts.reduce((sum, [added, removed]) => sum + added - removed, 0), OPENS_AT_MS + counts.length * MINUTE_MS];
+    const { goneAt } = paceOf(minutes, { booked, free: 1_000 - booked, held: 0 }, { state: "open", opens_at: minutesAfterOpening(0), closes_at: minutesAfterOpening(30 * 1_440) }, now);
     return goneAt && Math.round((goneAt - now) / MINUTE_MS);
   }
-  const times = (/** @type {number} */ length, /** @type {number[]} */ counts) => Array.from({ length }, () => counts);
-  assert.equal(forecast(times(4, [100, 0])), 6);
-  assert.equal(forecast(times(4, [100, 20])), 9);
-  assert.equal(forecast([[500, 0], ...times(10, [10, 0])]), 40, "the first rush is over");
-  assert.equal(forecast([...times(4, [150, 0]), ...times(2, [100, 98])]), null);
-  assert.equal(forecast([[500, 0], ...times(8, [100, 99]), ...times(2, [1, 0])]), null);
+  const repeat = (/** @type {number} */ length, /** @type {number[]} */ counts) => Array.from({ length }, () => counts);
+  assert.equal(forecast(repeat(4, [100, 0])), 6);
+  assert.equal(forecast(repeat(4, [100, 20])), 9);
+  assert.equal(forecast([[500, 0], ...repeat(10, [10, 0])]), 40, "the first rush is over");
+  assert.equal(forecast([...repeat(4, [150, 0]), ...repeat(2, [100, 98])]), null);
+  assert.equal(forecast([[500, 0], ...repeat(8, [100, 99]), ...repeat(2, [1, 0])]), null);
 });
 
 test("a chart spans its own points, and a distant forecast takes at most half of it", () => {

@@ -9,24 +9,24 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { Subprocess, forward, listen, tempDir } from "../support/index.mjs";
 
-const MANUAL = readFileSync(new URL("../../../docs/gate.md", import.meta.url), "utf8");
+const GATE_DOCS = readFileSync(new URL("../../../docs/gate.md", import.meta.url), "utf8");
 
 /**
  * One request, with the headers of a browser that loads a page. Node's `fetch` would announce itself as a script.
  * @param {string} url
  * @param {{method?: string, body?: string, [header: string]: string | undefined}} [options]
  */
-export async function ask(url, { method = "GET", body, ...headers } = {}) {
-  const asked = request(url, { method, family: 4, agent: false, headers: { accept: "text/html", ...headers } }).end(body);
-  const [answer] = await once(asked, "response");
-  const cookie = answer.headers["set-cookie"]?.[0].split(";")[0];
-  return { status: answer.statusCode, location: answer.headers.location, cookie, body: await text(answer) };
+export async function browserRequest(url, { method = "GET", body, ...headers } = {}) {
+  const outgoing = request(url, { method, family: 4, agent: false, headers: { accept: "text/html", ...headers } }).end(body);
+  const [response] = await once(outgoing, "response");
+  const cookie = response.headers["set-cookie"]?.[0].split(";")[0];
+  return { status: response.statusCode, location: response.headers.location, cookie, body: await text(response) };
 }
 
 /** Shows each request's method, URL and body. */
-export const startSite = () => listen(async (asked, answer) => {
-  const shown = `${asked.method} ${asked.url} ${await text(asked)}`.trim();
-  answer.writeHead(200, { "content-type": "text/plain", "cache-control": "no-store" }).end(shown);
+export const startSite = () => listen(async (outgoing, response) => {
+  const echo = `${outgoing.method} ${outgoing.url} ${await text(outgoing)}`.trim();
+  response.writeHead(200, { "content-type": "text/plain", "cache-control": "no-store" }).end(echo);
 });
 
 /**
@@ -34,10 +34,10 @@ export const startSite = () => listen(async (asked, answer) => {
  * @param {string[]} instances
  */
 export function startBalancer(instances) {
-  let turn = 0;
+  let requestCount = 0;
   return listen(({ url }, response) => {
     const onError = () => response.writeHead(503).end();
-    forward(response, instances[turn++ % instances.length] + url, { agent: false, onError });
+    forward(response, instances[requestCount++ % instances.length] + url, { agent: false, onError });
   });
 }
 
@@ -46,12 +46,12 @@ export function startBalancer(instances) {
  * @param {string} language
  * @param {[string, string][]} replacements
  */
-function block(language, replacements) {
-  const written = MANUAL.split(`\`\`\`${language}\n`)[1].split("```")[0];
-  return replacements.reduce((config, [old, replacement]) => {
-    assert.ok(config.includes(old), `the ${language} block has no "${old}"`);
-    return config.replaceAll(old, replacement);
-  }, written).replaceAll(/(?<=_timeout )\d+s/g, "90s");
+function documentedConfig(language, replacements) {
+  const codeBlock = GATE_DOCS.split(`\`\`\`${language}\n`)[1].split("```")[0];
+  return replacements.reduce((config, [original, replacement]) => {
+    assert.ok(config.includes(original), `the ${language} block has no "${original}"`);
+    return config.replaceAll(original, replacement);
+  }, codeBlock).replaceAll(/(?<=_timeout )\d+s/g, "90s");
 }
 
 /**
@@ -61,20 +61,20 @@ function block(language, replacements) {
  */
 export async function startProxy({ proxy, name, port, on_failure: onFailure }, upstreams) {
   const dir = tempDir();
-  const [file, isOpen] = [join(dir, "config"), onFailure === "open"];
+  const [configFile, failsOpen] = [join(dir, "config"), onFailure === "open"];
   /** @type {[string, string][]} */
-  const common = [["1:8080", `1:${upstreams.usher}`], ["1:3000", `1:${upstreams.site}`], ["/gate/shop", `/gate/${name}`]];
+  const commonReplacements = [["1:8080", `1:${upstreams.usher}`], ["1:3000", `1:${upstreams.site}`], ["/gate/shop", `/gate/${name}`]];
   if (proxy === "nginx") {
-    const server = block("nginx", [...common, ["443 ssl", `127.0.0.1:${port}`], ["return 401", `return ${isOpen ? 204 : 401}`]]);
-    const paths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((kind) => `${kind}_temp_path ${dir};`).join(" ");
-    writeFileSync(file, `daemon off; master_process off; pid ${dir}/pid; events {} http { access_log off; ${paths}\n${server} }`);
+    const server = documentedConfig("nginx", [...commonReplacements, ["443 ssl", `127.0.0.1:${port}`], ["return 401", `return ${failsOpen ? 204 : 401}`]]);
+    const tempPaths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((kind) => `${kind}_temp_path ${dir};`).join(" ");
+    writeFileSync(configFile, `daemon off; master_process off; pid ${dir}/pid; events {} http { access_log off; ${tempPaths}\n${server} }`);
   } else {
-    const server = block("caddyfile", [...common, ["shop.example {", `http://localhost:${port} {\nbind 127.0.0.1`]]);
-    const failing = isOpen ? server.replace(/# To fail open.*?: (.*)\n.*/, "$1") : server;
-    writeFileSync(file, `{\nadmin off\n}\n${failing}`);
+    const server = documentedConfig("caddyfile", [...commonReplacements, ["shop.example {", `http://localhost:${port} {\nbind 127.0.0.1`]]);
+    const withFailureMode = failsOpen ? server.replace(/# To fail open.*?: (.*)\n.*/, "$1") : server;
+    writeFileSync(configFile, `{\nadmin off\n}\n${withFailureMode}`);
   }
-  const options = proxy === "nginx" ? ["-e", "stderr", "-c", file] : ["run", "--adapter", "caddyfile", "--config", file];
-  const child = new Subprocess(proxy, options, { env: { PATH: `${process.env.PATH}:/usr/sbin`, HOME: dir } });
-  await child.waitUntil("it listens", () => ask(`http://localhost:${port}/.usher/enter.js`).catch(() => null));
+  const args = proxy === "nginx" ? ["-e", "stderr", "-c", configFile] : ["run", "--adapter", "caddyfile", "--config", configFile];
+  const child = new Subprocess(proxy, args, { env: { PATH: `${process.env.PATH}:/usr/sbin`, HOME: dir } });
+  await child.waitUntil("it listens", () => browserRequest(`http://localhost:${port}/.usher/enter.js`).catch(() => null));
   return () => child.stop("SIGKILL");
 }

@@ -3,27 +3,28 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { protectSites } from "./acceptance.mjs";
+import { runGateAcceptanceTest } from "./acceptance.mjs";
 import {
-  PHONE, Service, done, joinAndEnter, launch, looksWell, open, scene, speak, visitor,
+  PHONE, Service, assertAccessible, closeContexts, joinAndEnter, launchBrowser, newContext, openPage, selectLanguage,
+  waitForScene,
 } from "../support/index.mjs";
 
-test("the gate protects an unmodified site behind nginx and Caddy", (t) => protectSites(t, Service.start));
+test("the gate protects an unmodified site behind nginx and Caddy", (t) => runGateAcceptanceTest(t, Service.start));
 
 test("an opening without showings offers no seats", async (t) => {
-  const [service, browser] = [await Service.start(), await launch()];
+  const [service, browser] = [await Service.start(), await launchBrowser()];
   t.after(async () => {
     await browser.close();
     await service.stop();
   });
   const opening = await service.schedule({ opensInS: 0, policy: { enter_within_s: 3_600 }, halls: { plans: {}, showings: [] } });
-  const context = await visitor(browser, PHONE);
-  const page = await open(context, `${service.base}/openings/${opening}`);
-  await scene(page, "open");
+  const context = await newContext(browser, PHONE);
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
+  await waitForScene(page, "open");
   await joinAndEnter(page);
-  await speak(page, "en");
+  await selectLanguage(page, "en");
   assert.equal(await page.innerText("#headline"), "You are in");
   assert.doesNotMatch(await page.innerText("main"), /seat|sold out/i);
-  await looksWell(page, "inside-without-showings");
-  await done(context);
+  await assertAccessible(page, "inside-without-showings");
+  await closeContexts(context);
 });

@@ -9,16 +9,16 @@ import { Service } from "../support/index.mjs";
 
 const PAGES = ["/", "/console", "/openings/concert"];
 /** Static and dynamic imports, and absolute paths: links in HTML, and service workers. */
-const REFERENCE = /(?:from |import ?\(?)["`](\.\.?\/[^"`]+)["`]|"(\/web\/[^"]+)"/g;
+const REFERENCE_PATTERN = /(?:from |import ?\(?)["`](\.\.?\/[^"`]+)["`]|"(\/web\/[^"]+)"/g;
 
 /** The paths that the file at `url` refers to. @param {URL} url @param {string} text */
-function references(url, text) {
+function referencedPaths(url, text) {
   // Type annotations have imports that no browser follows.
   const code = text.replace(/\/\*\*.*?\*\//gs, "");
-  const tags = [...(code.match(/const LANGUAGES = \{.*\}/)?.[0] ?? "").matchAll(/(\w+): /g)].map(([, tag]) => tag);
-  return [...code.matchAll(REFERENCE)]
+  const languageTags = [...(code.match(/const LANGUAGES = \{.*\}/)?.[0] ?? "").matchAll(/(\w+): /g)].map(([, tag]) => tag);
+  return [...code.matchAll(REFERENCE_PATTERN)]
     .map(([, relative, absolute]) => relative ?? absolute)
-    .flatMap((path) => (path.includes("${tag}") ? tags.map((tag) => path.replace("${tag}", tag)) : [path]))
+    .flatMap((path) => (path.includes("${tag}") ? languageTags.map((tag) => path.replace("${tag}", tag)) : [path]))
     .map((path) => new URL(path, url).pathname);
 }
 
@@ -30,7 +30,7 @@ export async function pageUrls(base) {
     const url = new URL(path, base);
     const response = await fetch(url);
     assert.equal(response.status, 200, path);
-    for (const reference of references(url, await response.text())) paths.add(reference);
+    for (const reference of referencedPaths(url, await response.text())) paths.add(reference);
   }
   return [...paths].sort();
 }

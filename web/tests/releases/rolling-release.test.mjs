@@ -22,11 +22,11 @@ after(() => service?.stop());
 const withoutHash = (path) => path.replace(/^\/web\/v-\w+\//, "/web/v-HASH/");
 
 for (const release of RELEASES) {
-  const released = readFileSync(new URL(`${release}.txt`, FOLDER), "utf8").trim().split("\n");
+  const releasedPaths = readFileSync(new URL(`${release}.txt`, FOLDER), "utf8").trim().split("\n");
 
   test(`this build serves every URL that the pages of ${release} request`, async () => {
     const missing = [];
-    for (const path of released) {
+    for (const path of releasedPaths) {
       const response = await fetch(service.base + path);
       await response.arrayBuffer();
       if (!response.ok) missing.push(path);
@@ -35,7 +35,7 @@ for (const release of RELEASES) {
   });
 
   test(`the pages of this build request only URLs that ${release} serves`, async () => {
-    const served = new Set(released.map(withoutHash));
+    const served = new Set(releasedPaths.map(withoutHash));
     const requested = await pageUrls(service.base);
     assert.deepEqual(requested.filter((path) => !served.has(withoutHash(path))), []);
   });

@@ -3,51 +3,51 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { DESKTOP, inHours, joinAndEnter, open, startBrowserAndService, visitor } from "../support/index.mjs";
+import { DESKTOP, inHours, joinAndEnter, newContext, openPage, startBrowserAndService } from "../support/index.mjs";
 
 const { service, browser } = await startBrowserAndService();
 
-const row = (zone, name, y, { count = 4, ...more } = {}) => ({
-  row_number: name, position: { x: 0, y }, ...more,
+const row = (zone, name, y, { count = 4, ...fields } = {}) => ({
+  row_number: name, position: { x: 0, y }, ...fields,
   seats: Array.from({ length: count }, (_, i) => ({ seat_guid: `${zone}-${name}-${i + 1}`, seat_number: `${i + 1}`, position: { x: 25 * i, y: 0 } })),
 });
 const plan = (zones) => ({ name: "Theatre", categories: [], zones, size: { width: 400, height: 400 } });
 
 /** A page in the seat window of an opening with one showing, or with these. */
-async function inside(zones, showings = [{ showing: "evening", title: "Evening", starts_at: inHours(24), plan: "theatre" }]) {
+async function openSeatWindow(zones, showings = [{ showing: "evening", title: "Evening", starts_at: inHours(24), plan: "theatre" }]) {
   const opening = await service.schedule({ opensInS: 1, policy: { sold_until_s: 0 }, halls: { plans: { theatre: plan(zones) }, details: {}, showings } });
-  const page = await open(await visitor(browser, DESKTOP), `${service.base}/openings/${opening}`);
+  const page = await openPage(await newContext(browser, DESKTOP), `${service.base}/openings/${opening}`);
   await joinAndEnter(page);
   await page.waitForSelector("[data-seat][data-state=free]");
   return page;
 }
 
-const held = async (page) => {
+const holdAndReadHeading = async (page) => {
   await page.click("#hold");
   return page.locator("#held h2").textContent();
 };
 
 test("two floors may both have a row A, and the hold says on which its seats are", async () => {
-  const page = await inside([
+  const page = await openSeatWindow([
     { name: "Stalls", position: { x: 0, y: 0 }, rows: [row("st", "A", 0)] },
     { name: "Balcony", position: { x: 0, y: 100 }, rows: [row("ba", "A", 0)] },
   ]);
   await page.click("[data-seat=ba-A-1]");
   assert.match(await page.getAttribute("[data-seat=ba-A-1]", "aria-label"), /^Balcony, row A, seat 1/);
-  assert.equal(await held(page), "Held for you: Balcony A1");
+  assert.equal(await holdAndReadHeading(page), "Held for you: Balcony A1");
 });
 
 test("seats at a table are called as the plan calls them", async () => {
-  const page = await inside([{ name: "", position: { x: 0, y: 0 }, rows: [row("t", "3", 0, { row_label: "Table %s", seat_label: "Chair %s" })] }]);
+  const page = await openSeatWindow([{ name: "", position: { x: 0, y: 0 }, rows: [row("t", "3", 0, { row_label: "Table %s", seat_label: "Chair %s" })] }]);
   await page.click("[data-seat=t-3-2]");
   assert.match(await page.getAttribute("[data-seat=t-3-2]", "aria-label"), /^Table 3, Chair 2/);
-  assert.equal(await held(page), "Held for you: Table 3 Chair 2");
+  assert.equal(await holdAndReadHeading(page), "Held for you: Table 3 Chair 2");
 });
 
 test("a stage that is drawn below is what people look at, whichever row comes first in the file", async () => {
   const stage = { shape: "rectangle", color: "#cccccc", position: { x: 0, y: 150 }, rectangle: { width: 75, height: 30 }, text: { text: "Stage", position: { x: 37, y: 15 } } };
   const rows = ["A", "B", "C", "D"].map((name, i) => row("m", name, 25 * i));
-  const page = await inside([{ name: "", position: { x: 0, y: 0 }, rows, areas: [stage] }]);
+  const page = await openSeatWindow([{ name: "", position: { x: 0, y: 0 }, rows, areas: [stage] }]);
   assert.deepEqual(await page.locator("#map .area-text").allTextContents(), ["Stage"]);
   assert.equal(await page.locator("#map .screen").count(), 0, "it has no screen besides");
   await page.click("#best-fewer");
@@ -62,24 +62,24 @@ test("a stage that is drawn below is what people look at, whichever row comes fi
 
 test("blocks that the plan puts on top of one another are drawn beside each other", async () => {
   const block = (name, x) => ({ name, position: { x, y: 0 }, rows: [row(name, "1", 0, { count: 12 }), row(name, "2", 25, { count: 12 })] });
-  const page = await inside([block("Left", 0), block("Right", 150)]);
-  const over = await page.evaluate(() => {
+  const page = await openSeatWindow([block("Left", 0), block("Right", 150)]);
+  const overlapCount = await page.evaluate(() => {
     const boxes = [...document.querySelectorAll("#map .seat .shape")].map((seat) => seat.getBoundingClientRect());
-    const share = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
-    return boxes.filter((one, i) => boxes.some((other, j) => i !== j && share(one, other))).length;
+    const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+    return boxes.filter((box, i) => boxes.some((other, j) => i !== j && overlap(box, other))).length;
   });
-  assert.equal(over, 0);
+  assert.equal(overlapCount, 0);
 });
 
 test("a showing begins by its venue's clocks, and one that has begun is not sold", async () => {
-  const zone = [{ name: "", position: { x: 0, y: 0 }, rows: [row("m", "A", 0)] }];
-  const page = await inside(zone, [
+  const zones = [{ name: "", position: { x: 0, y: 0 }, rows: [row("m", "A", 0)] }];
+  const page = await openSeatWindow(zones, [
     { showing: "begun", title: "Afternoon", starts_at: inHours(-1), plan: "theatre" },
     { showing: "late", title: "Late", starts_at: "2035-12-24T10:00:00Z", time_zone: "Asia/Seoul", plan: "theatre" },
   ]);
   await page.click("#showing");
-  const [begun, late] = ["begun", "late"].map((name) => page.locator(`#picker [value=${name}]`));
+  const [startedShowing, lateShowing] = ["begun", "late"].map((name) => page.locator(`#picker [value=${name}]`));
   assert.match(await page.textContent("#showing"), /Mon, Dec 24, 2035, 7:00.PM \(GMT\+9\)/);
-  assert.match(await begun.textContent(), /Sale ended/);
-  assert.deepEqual([await begun.isDisabled(), await late.getAttribute("aria-current")], [true, "true"]);
+  assert.match(await startedShowing.textContent(), /Sale ended/);
+  assert.deepEqual([await startedShowing.isDisabled(), await lateShowing.getAttribute("aria-current")], [true, "true"]);
 });

@@ -9,16 +9,16 @@ import { MERCHANT_KEY, listen, startServer } from "../support/index.mjs";
 /** @typedef {{method: string, path: string, headers: import("node:http").IncomingHttpHeaders, body: Buffer}} Call */
 /** @typedef {{status: number, headers?: import("node:http").IncomingHttpHeaders, body?: Buffer}} Reply */
 
-const SHOP = new URL("../../../examples/shop/shop.mjs", import.meta.url).pathname;
+const SHOP_SCRIPT = new URL("../../../examples/shop/shop.mjs", import.meta.url).pathname;
 export const WEBHOOK_SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
 /** The value of `webhooks.receivers` for a shop. @param {string} base */
-export const receiverAt = (base) => `[{name = "shop", url = "${base}/usher", secrets = ["${WEBHOOK_SECRET}"]}]`;
+export const webhookReceiversSetting = (base) => `[{name = "shop", url = "${base}/usher", secrets = ["${WEBHOOK_SECRET}"]}]`;
 
-/** @param {string} directory @param {string} usher */
-export const startShop = (directory, usher) => startServer(
-  process.execPath, [SHOP],
-  { USHER: usher, MERCHANT_KEY, WEBHOOK_SECRET, PORT: "0", DATA_DIR: directory, RETRY_MS: "200" },
+/** @param {string} directory @param {string} usherUrl */
+export const startShop = (directory, usherUrl) => startServer(
+  process.execPath, [SHOP_SCRIPT],
+  { USHER: usherUrl, MERCHANT_KEY, WEBHOOK_SECRET, PORT: "0", DATA_DIR: directory, RETRY_MS: "200" },
   /open at http:\/\/(\S+)\n/);
 
 /** Forwards requests to `target`, and drops the connection while that is null or unreachable. */
@@ -47,11 +47,11 @@ export class Relay {
    * @returns {Promise<Reply>}
    */
   forward({ method, path, headers, body }) {
-    return new Promise((replied, failed) => {
+    return new Promise((resolve, reject) => {
       if (!this.target) throw new Error("the target is down");
       request(this.target + path, { method, headers, agent: false }, (reply) => {
-        buffer(reply).then((content) => replied({ status: Number(reply.statusCode), headers: reply.headers, body: content }), failed);
-      }).on("error", failed).end(body);
+        buffer(reply).then((content) => resolve({ status: Number(reply.statusCode), headers: reply.headers, body: content }), reject);
+      }).on("error", reject).end(body);
     });
   }
 }

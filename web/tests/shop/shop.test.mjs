@@ -4,39 +4,39 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, before, test } from "node:test";
 import {
-  DESKTOP, MERCHANT_KEY, PHONE, done, eventually, holds, joinAndEnter, looksWell, open, scene, startBrowserAndService,
-  tempDir, twoHalls, visitor,
+  DESKTOP, MERCHANT_KEY, PHONE, assertAccessible, closeContexts, eventually, joinAndEnter, joinAndHold, newContext,
+  openPage, startBrowserAndService, tempDir, twoHalls, waitForScene,
 } from "../support/index.mjs";
-import { Relay, receiverAt, startShop } from "./shop-fixtures.mjs";
+import { Relay, webhookReceiversSetting, startShop } from "./shop-fixtures.mjs";
 
-const site = new Relay();
-await site.listen();
+const shopRelay = new Relay();
+await shopRelay.listen();
 const { service, browser } = await startBrowserAndService({
-  USHER_PAGES__PAYMENT_URL: `${site.base}/pay?opening={opening}&hold={hold}&payment={payment}`,
-  USHER_PAGES__WAITLIST_URL: `${site.base}/waitlist?opening={opening}&ticket={ticket}`,
-  USHER_WEBHOOKS__RECEIVERS: receiverAt(site.base),
+  USHER_PAGES__PAYMENT_URL: `${shopRelay.base}/pay?opening={opening}&hold={hold}&payment={payment}`,
+  USHER_PAGES__WAITLIST_URL: `${shopRelay.base}/waitlist?opening={opening}&ticket={ticket}`,
+  USHER_WEBHOOKS__RECEIVERS: webhookReceiversSetting(shopRelay.base),
 });
 let shop;
 before(async () => {
   shop = await startShop(tempDir(), service.base);
-  site.target = shop.base;
+  shopRelay.target = shop.base;
 });
 after(async () => {
   await shop?.stop("SIGKILL");
-  site.close();
+  shopRelay.close();
 });
 
 /** The opening's latest order, once it is in `state`. */
-const order = (opening, state) => eventually(async () => {
+const waitForOrder = (opening, state) => eventually(async () => {
   const orders = await (await fetch(`${shop.base}/orders`)).json();
-  const found = orders.findLast((each) => each.opening === opening);
-  assert.equal(found?.state, state);
-  return found;
+  const latest = orders.findLast((candidate) => candidate.opening === opening);
+  assert.equal(latest?.state, state);
+  return latest;
 });
 
 /** Keeps a short hold alive while a slow browser gets to the shop: starts a
  * payment that the page is not told of. The returned function ends it. */
-async function standInPayment(context, opening) {
+async function startPlaceholderPayment(context, opening) {
   let payment;
   await context.route(/\/holds\/[^/?]+(\?|$)/, async (route) => {
     const response = await route.fetch();
@@ -55,107 +55,107 @@ async function standInPayment(context, opening) {
 }
 
 /** A visitor who holds G7 and G8, and is at the shop to pay for them. */
-async function atTheShop(kind, policy = {}) {
+async function holdTwoSeats(device, policy = {}) {
   const opening = await service.schedule({ opensInS: 1, policy: { payment: "merchant", ...policy }, halls: twoHalls() });
-  const context = await visitor(browser, kind);
-  const page = await open(context, `${service.base}/openings/${opening}`);
+  const context = await newContext(browser, device);
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
   await joinAndEnter(page);
   for (const id of ["G7", "G8"]) {
     await page.locator(`[data-seat="${id}"][data-state="free"]`).click();
   }
-  const endStandIn = policy.hold_for_s ? await standInPayment(context, opening) : null;
+  const endPlaceholderPayment = policy.hold_for_s ? await startPlaceholderPayment(context, opening) : null;
   await page.click("#hold");
-  return { opening, context, page, endStandIn };
+  return { opening, context, page, endPlaceholderPayment };
 }
 
 /** From usher's page to the shop's, with the seats and their price. */
-async function toThePayment(page) {
+async function goToPaymentPage(page) {
   await page.click("#held a.main");
   await page.waitForSelector("#cards:not([hidden])");
 }
 
-const booking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.match(/G7|G열 7/));
+const waitForBooking = (page) => page.waitForFunction(() => document.getElementById("bookings")?.textContent.match(/G7|G열 7/));
 
 test("from the lobby through the shop to a discounted booking by bank transfer, and back through a refund", async () => {
-  const { opening, context, page } = await atTheShop(DESKTOP, { max_payment_s: 86_400 });
+  const { opening, context, page } = await holdTwoSeats(DESKTOP, { max_payment_s: 86_400 });
   await page.waitForSelector("#held a.main");
-  await looksWell(page, "shop-held");
-  await toThePayment(page);
+  await assertAccessible(page, "shop-held");
+  await goToPaymentPage(page);
   assert.ok(!page.url().includes("pass="), "the pass does not stay in the address");
   assert.match(await page.textContent("#seats"), /row G, seat 7.*row G, seat 8/s);
   assert.match(await page.textContent("#sum"), /₩54,000/);
   await page.fill("[name=code]", "fan10");
   await page.click("#discount button");
   await page.waitForSelector("#sum:text('₩48,600')");
-  await looksWell(page, "shop-payment");
+  await assertAccessible(page, "shop-payment");
   await page.click("[value=transfer]");
   await page.waitForSelector("#bank:not([hidden])");
   await page.reload();
   await page.click("[value=arrives]");
-  await scene(page, "done");
-  await booking(page);
-  const paid = await order(opening, "booked");
+  await waitForScene(page, "done");
+  await waitForBooking(page);
+  const paidOrder = await waitForOrder(opening, "booked");
 
-  await service.operate("DELETE", `${opening}/bookings/${paid.booking}`, undefined, MERCHANT_KEY);
-  assert.equal((await order(opening, "paid back")).refunded, 48_600);
-  await done(context);
+  await service.operate("DELETE", `${opening}/bookings/${paidOrder.booking}`, undefined, MERCHANT_KEY);
+  assert.equal((await waitForOrder(opening, "paid back")).refunded, 48_600);
+  await closeContexts(context);
 });
 
 test("who comes back from a card that is declined has the seats still, and pays another way", async () => {
-  const { opening, context, page } = await atTheShop(PHONE);
-  await toThePayment(page);
-  const first = page.url();
+  const { opening, context, page } = await holdTwoSeats(PHONE);
+  await goToPaymentPage(page);
+  const paymentUrl = page.url();
   await page.goto(`${service.base}/openings/${opening}`);
   await page.click("#held a[id^=pay-]");
   await page.waitForSelector("#cards:not([hidden])");
-  assert.equal(page.url(), first, "going back to the shop continues the same payment");
+  assert.equal(page.url(), paymentUrl, "going back to the shop continues the same payment");
   await page.click("[value=declined]");
   await page.waitForFunction(() => document.getElementById("seat-notice")?.textContent.includes("승인되지"));
   assert.ok(!page.url().includes("declined"), "a reload does not tell it again");
   await page.waitForSelector("#held h2");
-  await looksWell(page, "shop-declined");
-  await toThePayment(page);
+  await assertAccessible(page, "shop-declined");
+  await goToPaymentPage(page);
   await page.click("[value=good]");
-  await booking(page);
-  await order(opening, "booked");
-  await done(context);
+  await waitForBooking(page);
+  await waitForOrder(opening, "booked");
+  await closeContexts(context);
 });
 
 test("a bank that is slower than the hold's time leads to a booking", async () => {
-  const { opening, context, page, endStandIn } = await atTheShop(DESKTOP, { hold_for_s: 5, late_payment_grace_s: 0 });
-  await toThePayment(page);
-  await endStandIn();
+  const { opening, context, page, endPlaceholderPayment } = await holdTwoSeats(DESKTOP, { hold_for_s: 5, late_payment_grace_s: 0 });
+  await goToPaymentPage(page);
+  await endPlaceholderPayment();
   await page.click("[value=slow]");
   await page.waitForFunction(() => document.getElementById("headline")?.textContent === "We are checking your payment");
-  await booking(page);
-  const { seats } = await order(opening, "booked");
+  await waitForBooking(page);
+  const { seats } = await waitForOrder(opening, "booked");
   assert.deepEqual(seats, ["G7", "G8"]);
-  await done(context);
+  await closeContexts(context);
 });
 
 test("a visitor on the waitlist closes the page, and the shop tells them when a seat comes back", async () => {
   const policy = { payment: "merchant", only_while_seats_last: true, waitlist_enter_within_s: 3_600, enter_within_s: 3_600 };
   const opening = await service.schedule({ opensInS: 0, policy });
-  const { hold } = await holds(service, opening, ["G6", "G7", "G8"]);
+  const { hold } = await joinAndHold(service, opening, ["G6", "G7", "G8"]);
   const { booking } = await service.settle(opening, hold);
 
-  const context = await visitor(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
-  const page = await open(context, `${service.base}/openings/${opening}`);
-  await scene(page, "sold-out");
+  const context = await newContext(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
+  await waitForScene(page, "sold-out");
   await page.click("[data-does=join]");
   await page.waitForSelector("[data-does=waitlist]");
-  await looksWell(page, "waitlist-offer-phone");
+  await assertAccessible(page, "waitlist-offer-phone");
   await page.click("[data-does=waitlist]");
   await page.fill("[name=email]", "kim@example.com");
   assert.match(new URL(page.url()).search + new URL(page.url()).hash, /^\?opening=[\w-]+&ticket=[0-9a-f]{64}$/);
-  await looksWell(page, "waitlist-shop-phone");
+  await assertAccessible(page, "waitlist-shop-phone");
   await page.click("button");
   await page.locator("#live", { hasText: "이 페이지를 닫아도 됩니다" }).waitFor({ state: "attached" });
-  await looksWell(page, "waitlisted-phone");
+  await assertAccessible(page, "waitlisted-phone");
   await page.close();
 
   await service.operate("DELETE", `${opening}/bookings/${booking}`);
   const link = await eventually(async () => /mail to kim@example.com: .* Open (\S+) /.exec(shop.stdout)[1]);
-  await scene(await open(context, link), "turn");
-  await done(context);
+  await waitForScene(await openPage(context, link), "turn");
+  await closeContexts(context);
 });

@@ -5,7 +5,7 @@ import { createHash, randomBytes, randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { request } from "node:http";
 import { json } from "node:stream/consumers";
-import { KEY, MERCHANT_KEY } from "../service.mjs";
+import { KEY as OPERATOR_KEY, MERCHANT_KEY } from "../service.mjs";
 import { waitUntil } from "./wait.mjs";
 
 /** @typedef {import("../service.mjs").Service} Service */
@@ -15,8 +15,8 @@ import { waitUntil } from "./wait.mjs";
  * Reads an opening's resource as an operator until it exists and satisfies `predicate`, and returns its JSON.
  * @param {Service} service @param {string} opening @param {(body: any) => unknown} [predicate]
  */
-export async function known(service, opening, path = "", predicate = () => true) {
-  const [url, headers] = [`${service.base}/v1/openings/${opening}${path}`, { authorization: `Bearer ${KEY}` }];
+export async function pollOpening(service, opening, path = "", predicate = () => true) {
+  const [url, headers] = [`${service.base}/v1/openings/${opening}${path}`, { authorization: `Bearer ${OPERATOR_KEY}` }];
   /** @type {any} */
   let body;
   await waitUntil(() => `${url} is as expected; it is ${JSON.stringify(body)}`, async () => {
@@ -29,14 +29,14 @@ export async function known(service, opening, path = "", predicate = () => true)
 
 /** @type {(service: Service, opening: string, path: string, state: string) => Promise<any>} */
 export const waitForState = (service, opening, path, state) =>
-  known(service, opening, path, (body) => body.state === state);
+  pollOpening(service, opening, path, (body) => body.state === state);
 
 /** Reads a path under /v1/openings/ once, without credentials. @param {Service} service @param {string} path */
 export const getJson = async (service, path) => (await fetch(`${service.base}/v1/openings/${path}`)).json();
 
 /** @param {Service} service @param {string} name @param {string} role @param {string[]} [prefixes] */
-export async function keyOf(service, name, role, prefixes) {
-  const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };
+export async function createApiKey(service, name, role, prefixes) {
+  const headers = { authorization: `Bearer ${OPERATOR_KEY}`, "content-type": "application/json" };
   const body = JSON.stringify({ name, role, prefixes });
   return (await (await fetch(`${service.base}/v1/keys`, { method: "POST", headers, body })).json()).key;
 }
@@ -51,15 +51,15 @@ export function newCredentials() {
 export function visitorClient(service, opening) {
   const { secret, ticket } = newCredentials();
   /** @type {(method: string, path: string, body?: object) => Promise<any>} */
-  const asks = (method, path, body) => service.operate(method, `${opening}/${path}`, body, secret);
-  return { secret, ticket, asks };
+  const send = (method, path, body) => service.operate(method, `${opening}/${path}`, body, secret);
+  return { secret, ticket, send };
 }
 
 /** Joins as a new visitor, and returns their API client and the log position of the join (`asOf`).
  * @param {Service} service @param {string} opening @param {object} [body] */
-export async function joins(service, opening, body) {
+export async function joinQueue(service, opening, body) {
   const client = visitorClient(service, opening);
-  return { ...client, asOf: (await client.asks("PUT", `tickets/${client.ticket}`, body)).as_of };
+  return { ...client, asOf: (await client.send("PUT", `tickets/${client.ticket}`, body)).as_of };
 }
 
 /**
@@ -79,25 +79,25 @@ export async function joinFrom(service, opening, address, claim) {
 /** Waits for the visitor's admission, enters the seat window, and creates a hold. Returns the hold's id.
  * @param {Service} service @param {string} opening @param {ReturnType<typeof visitorClient>} client
  * @param {object} body */
-export async function enterAndHold(service, opening, { ticket, asks }, body) {
+export async function enterAndHold(service, opening, { ticket, send }, body) {
   await waitForState(service, opening, `/tickets/${ticket}`, "admitted");
-  await asks("PUT", `tickets/${ticket}/entry`);
+  await send("PUT", `tickets/${ticket}/entry`);
   const hold = randomUUID();
-  await asks("PUT", `holds/${hold}`, body);
+  await send("PUT", `holds/${hold}`, body);
   return hold;
 }
 
 /** @param {Service} service @param {string} opening @param {string[]} seats @param {HoldOptions} [options] */
-export async function holds(service, opening, seats, { showing = "evening", types } = {}) {
-  const client = await joins(service, opening);
+export async function joinAndHold(service, opening, seats, { showing = "evening", types } = {}) {
+  const client = await joinQueue(service, opening);
   return { ...client, hold: await enterAndHold(service, opening, client, { showing, seats, ticket_types: types }) };
 }
 
 /** Books `seats` for a new visitor. With a `payment` reference the merchant confirms the hold, otherwise the visitor.
  * @param {Service} service @param {string} opening @param {string[]} seats
  * @param {HoldOptions & {payment?: string}} [options] */
-export async function books(service, opening, seats, { payment, ...options } = {}) {
-  const { ticket, secret, asks, hold } = await holds(service, opening, seats, options);
+export async function joinAndBook(service, opening, seats, { payment, ...options } = {}) {
+  const { ticket, secret, send, hold } = await joinAndHold(service, opening, seats, options);
   const [path, body] = [`${opening}/bookings/${randomUUID()}`, { hold, payment_reference: payment ?? "none" }];
-  return { ticket, asks, ...await service.operate("PUT", path, body, payment ? MERCHANT_KEY : secret) };
+  return { ticket, send, ...await service.operate("PUT", path, body, payment ? MERCHANT_KEY : secret) };
 }

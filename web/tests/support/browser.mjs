@@ -2,12 +2,12 @@
 // Setup for browser tests, and steps on the visitor's page.
 
 import { after } from "node:test";
-import { Service, launch, scene } from "../service.mjs";
+import { Service, launch as launchBrowser, scene as waitForScene } from "../service.mjs";
 
 /** @import { Page } from "playwright-core" */
 /** @typedef {Service & {dir: string, schedule(options?: object): Promise<string>}} RunningService */
 
-export const POSTER = "https://posters.example/film.svg";
+export const POSTER_URL = "https://posters.example/film.svg";
 
 /**
  * Starts Chromium and usher for a test file, and stops both after its last test.
@@ -16,7 +16,7 @@ export const POSTER = "https://posters.example/film.svg";
  */
 export async function startBrowserAndService(settings = {}, browserFlags = []) {
   // The browser starts first because Playwright kills it at exit, so a failed start of usher leaks no process.
-  const browser = await launch(browserFlags);
+  const browser = await launchBrowser(browserFlags);
   const service = /** @type {RunningService} */ (await Service.start(settings));
   after(() => browser.close().finally(() => service.stop()));
   return { browser, service };
@@ -26,12 +26,12 @@ export async function startBrowserAndService(settings = {}, browserFlags = []) {
 export async function joinAndEnter(page) {
   for (const nextScene of ["turn", "inside"]) {
     await page.click("#main-action");
-    await scene(page, nextScene);
+    await waitForScene(page, nextScene);
   }
 }
 
 /** Serves a plain image at the poster's URL. @param {import("playwright-core").BrowserContext} context */
-export const stubPoster = (context) => context.route(POSTER, (route) => route.fulfill({
+export const stubPoster = (context) => context.route(POSTER_URL, (route) => route.fulfill({
   contentType: "image/svg+xml",
   body: '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="600">'
     + '<rect width="400" height="600" fill="peru"/></svg>',

@@ -9,13 +9,13 @@ import { twoHalls } from "../halls.mjs";
 export const HOUR_S = 3_600;
 export const inSeconds = (/** @type {number} */ seconds) => new Date(Date.now() + seconds * 1_000).toISOString();
 export const inHours = (/** @type {number} */ hours) => inSeconds(hours * HOUR_S);
-export const won = (/** @type {number} */ amount) => ({ amount, currency: "KRW" });
+export const krw = (/** @type {number} */ amount) => ({ amount, currency: "KRW" });
 
 /** Two halls. The large one has the ticket types Adult and Youth, with a youth price for its Prime seats. */
-export function hallsWithTypes() {
+export function hallsWithTicketTypes() {
   /** @type {any} */
   const halls = twoHalls();
-  const youth = { name: "Youth", titles: { ko: "청소년" }, category_prices: { Prime: won(20_000) } };
+  const youth = { name: "Youth", titles: { ko: "청소년" }, category_prices: { Prime: krw(20_000) } };
   halls.details.large.ticket_types = [{ name: "Adult", titles: { ko: "성인" } }, youth];
   return halls;
 }

@@ -2,7 +2,7 @@
 // Child processes for tests that need more than `Service.start`: restarts, signals, output or CLI commands.
 
 import { execFile, spawn } from "node:child_process";
-import { BINARY, KEY, Service } from "../service.mjs";
+import { BINARY, KEY as OPERATOR_KEY, Service } from "../service.mjs";
 import { waitUntil } from "./wait.mjs";
 
 /** A child process whose output is captured. */
@@ -62,7 +62,7 @@ export async function startServer(command, args, env, addressPattern) {
 
 /** Starts `usher serve` on a free port. It may not be ready for commands yet. @param {Record<string, string>} env */
 export const startUsher = (env) => startServer(
-  BINARY, ["serve"], { USHER_HTTP__LISTEN: "127.0.0.1:0", USHER_AUTH__OPERATOR_KEY: KEY, ...env },
+  BINARY, ["serve"], { USHER_HTTP__LISTEN: "127.0.0.1:0", USHER_AUTH__OPERATOR_KEY: OPERATOR_KEY, ...env },
   / listening .*?(127\.0\.0\.1:\d+)\D/);
 
 /** An API client for an usher that the test started without `Service.start`. @param {string} base */

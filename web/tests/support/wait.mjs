@@ -1,7 +1,7 @@
 // @ts-check
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { PATIENCE_MS } from "../service.mjs";
+import { PATIENCE_MS as TIMEOUT_MS } from "../service.mjs";
 
 /**
  * Polls until `probe` returns a truthy value, and returns that value. An error from `probe` ends the wait.
@@ -11,7 +11,7 @@ import { PATIENCE_MS } from "../service.mjs";
  * @returns {Promise<Exclude<T, false | null | undefined>>}
  */
 export async function waitUntil(condition, probe, intervalMs = 100) {
-  for (const deadline = Date.now() + PATIENCE_MS; ; await sleep(intervalMs)) {
+  for (const deadline = Date.now() + TIMEOUT_MS; ; await sleep(intervalMs)) {
     const result = await probe();
     if (result) return /** @type {any} */ (result);
     if (Date.now() > deadline) {

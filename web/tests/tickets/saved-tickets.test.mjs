@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, PHONE, POSTER, done, forward, joinAndEnter, known, listen, looksWell, open, says, scene,
-  startBrowserAndService, stubPoster, visitor, waitForState, waitUntil,
+  DESKTOP, PHONE, POSTER_URL, assertAccessible, closeContexts, forward, joinAndEnter, listen, newContext, openPage,
+  pollOpening, startBrowserAndService, stubPoster, waitForScene, waitForState, waitForText, waitUntil,
 } from "../support/index.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -17,120 +17,120 @@ const { service, browser } = await startBrowserAndService();
  * serves the pages under another hash, as after an upgrade.
  * @param {import("node:test").TestContext} t
  */
-async function network(t) {
-  const link = { state: "up", release: "", base: "", paths: /** @type {string[]} */ ([]) };
-  let hash = "";
-  const { server, base, close } = await listen(({ url = "" }, answer) => {
-    link.paths.push(url);
-    if (link.state === "down") return void answer.destroy();
-    if (link.state === "silent") return;
+async function startFlakyProxy(t) {
+  const proxy = { state: "up", release: "", base: "", paths: /** @type {string[]} */ ([]) };
+  let releaseHash = "";
+  const { server, base, close } = await listen(({ url = "" }, response) => {
+    proxy.paths.push(url);
+    if (proxy.state === "down") return void response.destroy();
+    if (proxy.state === "silent") return;
     const rewrite = (/** @type {string} */ page) => {
-      hash ||= page.match(/v-\w+(?=\/)/)?.[0] ?? "";
-      return page.replaceAll(hash, link.release || hash);
+      releaseHash ||= page.match(/v-\w+(?=\/)/)?.[0] ?? "";
+      return page.replaceAll(releaseHash, proxy.release || releaseHash);
     };
     const options = url.startsWith("/openings/") ? { headers: {}, rewrite } : {};
-    forward(answer, service.base + url.replace(/v-\w+(?=\/)/, hash), options);
+    forward(response, service.base + url.replace(/v-\w+(?=\/)/, releaseHash), options);
   });
   t.after(close);
-  link.base = base;
-  return Object.assign(link, {
+  proxy.base = base;
+  return Object.assign(proxy, {
     /** @param {"up" | "down" | "silent"} state */
-    turn(state) {
-      link.state = state;
+    setState(state) {
+      proxy.state = state;
       server.closeAllConnections();
     },
   });
 }
 
 /** Waits until the worker has stored the page with exactly one release, and returns that. @param {Page} page */
-function storedRelease(page, other = "") {
+function waitForCachedRelease(page, previousRelease = "") {
   /** @type {string[]} */
   let urls = [];
   return waitUntil(() => `one release is cached; the cache has:\n${urls.join("\n")}`, async () => {
     urls = await page.evaluate(async () => (await (await caches.open("usher-tickets")).keys()).map(({ url }) => url));
     const releases = new Set(urls.flatMap((url) => url.match(/v-\w+(?=\/)/) ?? []));
-    return urls.includes(page.url()) && releases.size === 1 && !releases.has(other) && [...releases][0];
+    return urls.includes(page.url()) && releases.size === 1 && !releases.has(previousRelease) && [...releases][0];
   });
 }
 
 test("a ticket is listed at / and survives an offline reload and an upgrade, but not its cancellation", async (t) => {
-  const [link, opening] = await Promise.all([network(t), service.schedule({ opensInS: 0, titles: { ko: "노던 라이츠" }, policy: { enter_within_s: 900, stay_for_s: 900, hold_for_s: 900 } })]);
+  const [proxy, opening] = await Promise.all([startFlakyProxy(t), service.schedule({ opensInS: 0, titles: { ko: "노던 라이츠" }, policy: { enter_within_s: 900, stay_for_s: 900, hold_for_s: 900 } })]);
   await waitForState(service, opening, "", "open");
-  const context = await visitor(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
-  const page = await open(context, `${link.base}/openings/${opening}`);
-  await scene(page, "open");
+  const context = await newContext(browser, { ...PHONE, viewport: { width: 390, height: 664 } });
+  const page = await openPage(context, `${proxy.base}/openings/${opening}`);
+  await waitForScene(page, "open");
   await joinAndEnter(page);
   await page.click('#map [data-seat="G7"]');
   await page.click("#hold");
   await page.waitForSelector("#held [name^=confirm]");
-  assert.deepEqual(link.paths.filter((path) => /ticket-worker|saved-tickets/.test(path)), [], "nothing is loaded before a booking");
+  assert.deepEqual(proxy.paths.filter((path) => /ticket-worker|saved-tickets/.test(path)), [], "nothing is loaded before a booking");
   await page.click("#held [name^=confirm]");
-  const code = await page.getAttribute("#bookings .code path", "d");
-  const first = await storedRelease(page);
+  const qrPath = await page.getAttribute("#bookings .code path", "d");
+  const firstRelease = await waitForCachedRelease(page);
   const scopes = await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope));
-  assert.deepEqual(scopes, [`${link.base}/openings/`]);
+  assert.deepEqual(scopes, [`${proxy.base}/openings/`]);
 
-  link.release = "v-next";
-  await page.goto(`${link.base}/`);
-  await says(page, "#tickets a", /노던 라이츠.*\(GMT|노던 라이츠.*\(UTC/);
-  await looksWell(page, "list-phone");
+  proxy.release = "v-next";
+  await page.goto(`${proxy.base}/`);
+  await waitForText(page, "#tickets a", /노던 라이츠.*\(GMT|노던 라이츠.*\(UTC/);
+  await assertAccessible(page, "list-phone");
   await page.click("#tickets a");
   await page.waitForSelector("#bookings .code");
-  assert.equal(await storedRelease(page, first), "v-next");
+  assert.equal(await waitForCachedRelease(page, firstRelease), "v-next");
 
   await (await context.newCDPSession(page)).send("Network.clearBrowserCache");
   for (const state of /** @type {const} */ (["silent", "down"])) {
-    link.turn(state);
+    proxy.setState(state);
     await page.reload();
     await page.waitForSelector("#saved .code");
     assert.match(await page.getAttribute("script", "src") ?? "", /v-next/);
-    assert.equal(await page.getAttribute("#saved .code path", "d"), code);
-    await says(page, "#saved", /최신 정보가 아닐 수 있습니다.*G7/);
+    assert.equal(await page.getAttribute("#saved .code path", "d"), qrPath);
+    await waitForText(page, "#saved", /최신 정보가 아닐 수 있습니다.*G7/);
   }
-  await looksWell(page, "ticket-offline-phone");
+  await assertAccessible(page, "ticket-offline-phone");
 
-  const { bookings: [{ booking }] } = await known(service, opening, "/bookings");
+  const { bookings: [{ booking }] } = await pollOpening(service, opening, "/bookings");
   await service.operate("DELETE", `${opening}/bookings/${booking}`);
   await waitForState(service, opening, `/bookings/${booking}`, "cancelled");
-  link.turn("up");
-  await says(page, "#bookings", "취소된 예매입니다");
+  proxy.setState("up");
+  await waitForText(page, "#bookings", "취소된 예매입니다");
   await page.waitForSelector("#saved", { state: "hidden" });
-  link.turn("down");
+  proxy.setState("down");
   await page.reload();
-  await says(page, "#saved", "취소된 예매입니다");
+  await waitForText(page, "#saved", "취소된 예매입니다");
   assert.equal(await page.locator(".code").count(), 0);
-  await done(context);
+  await closeContexts(context);
 });
 
 test("/ lists the openings that are not closed with state, time and poster, or says why it lists none", async () => {
-  const context = await visitor(browser, { ...DESKTOP, timezoneId: "Asia/Seoul" });
+  const context = await newContext(browser, { ...DESKTOP, timezoneId: "Asia/Seoul" });
   await stubPoster(context);
   const page = await context.newPage();
-  const list = (/** @type {URL} */ { pathname }) => pathname === "/v1/openings";
-  await page.route(list, (/** @type {any} */ route) => route.fulfill({ json: { openings: [], next: null } }));
+  const isListRequest = (/** @type {URL} */ { pathname }) => pathname === "/v1/openings";
+  await page.route(isListRequest, (/** @type {any} */ route) => route.fulfill({ json: { openings: [], next: null } }));
   await page.goto(`${service.base}/`);
-  await says(page, "#none", "There are no ticket openings now.");
-  await page.route(list, (/** @type {any} */ route) => route.fulfill({ status: 503 }));
+  await waitForText(page, "#none", "There are no ticket openings now.");
+  await page.route(isListRequest, (/** @type {any} */ route) => route.fulfill({ status: 503 }));
   await page.reload();
-  await says(page, "#none", "could not be loaded");
+  await waitForText(page, "#none", "could not be loaded");
 
-  const [later, sooner, onSale, closed] = await Promise.all([1_200, 600, 0, 600].map((opensInS) => service.schedule({ opensInS, title: `In ${opensInS}`, poster: opensInS === 600 ? POSTER : undefined })));
-  await waitForState(service, onSale, "", "open");
+  const [laterOpening, soonerOpening, onSaleOpening, closedOpening] = await Promise.all([1_200, 600, 0, 600].map((opensInS) => service.schedule({ opensInS, title: `In ${opensInS}`, poster: opensInS === 600 ? POSTER_URL : undefined })));
+  await waitForState(service, onSaleOpening, "", "open");
   // The server caches the list for a second.
-  const asked = `${service.base}/v1/openings?closed=false&compact=true&limit=100`;
-  await service.operate("POST", `${closed}/close`);
+  const listUrl = `${service.base}/v1/openings?closed=false&compact=true&limit=100`;
+  await service.operate("POST", `${closedOpening}/close`);
   let states = new Map();
   await waitUntil(() => `the list is current; it has ${[...states]}`, async () => {
-    const { openings } = await (await fetch(asked)).json();
+    const { openings } = await (await fetch(listUrl)).json();
     states = new Map(openings.map((/** @type {any} */ { opening, state }) => [opening, state]));
-    return !states.has(closed) && states.has(later) && states.has(sooner) && states.get(onSale) === "open";
+    return !states.has(closedOpening) && states.has(laterOpening) && states.has(soonerOpening) && states.get(onSaleOpening) === "open";
   });
-  await page.unroute(list);
+  await page.unroute(isListRequest);
   await page.click("#retry");
-  await page.waitForSelector(`[href$="${sooner}"] img`);
+  await page.waitForSelector(`[href$="${soonerOpening}"] img`);
   const rows = await page.locator("#list a", { hasText: /^In / }).allTextContents();
   assert.match(rows.join("\n"), /^In 0On saleSales end .*\(GMT\+9\)\nIn 600Coming upOpens .*\(GMT\+9\)\nIn 1200Coming up.*$/);
   assert.equal(await page.isVisible("#mine"), false);
-  await looksWell(page, "list-desktop");
-  await done(context);
+  await assertAccessible(page, "list-desktop");
+  await closeContexts(context);
 });

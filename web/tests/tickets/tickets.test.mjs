@@ -3,18 +3,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, PHONE, done, joinAndEnter, looksWell, open, scene, startBrowserAndService, visitor,
+  DESKTOP, PHONE, assertAccessible, closeContexts, joinAndEnter, newContext, openPage, startBrowserAndService,
+  waitForScene,
 } from "../support/index.mjs";
 
 const { service, browser } = await startBrowserAndService();
 
 const titles = { ko: "노던 라이츠" };
-const text = (page, id) => page.textContent(`#${id}`);
+const textOf = (page, id) => page.textContent(`#${id}`);
 
 /** Books G7, and has the link to the ticket copied. */
-async function bookAndSend(context, opening) {
-  const page = await open(context, `${service.base}/openings/${opening}`);
-  await scene(page, "open");
+async function bookAndCopyLink(context, opening) {
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
+  await waitForScene(page, "open");
   await joinAndEnter(page);
   await page.click('#map [data-seat="G7"]');
   await page.click("#hold");
@@ -26,57 +27,57 @@ async function bookAndSend(context, opening) {
 
 test("a ticket that was sent to another device is there, in its language, and gone when it is cancelled", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { cancel_until_s: 3_600 }, titles });
-  const [first, second] = [await visitor(browser, DESKTOP), await visitor(browser, PHONE)];
-  await first.grantPermissions(["clipboard-read", "clipboard-write"]);
-  const { page, link } = await bookAndSend(first, opening);
-  const reference = await text(page, "bookings .reference span:last-child");
-  const there = await open(second, link);
-  await there.waitForSelector("#bookings .code path");
-  assert.equal(await text(there, "bookings .reference span:last-child"), reference);
-  assert.equal(await text(there, "headline"), titles.ko);
-  assert.equal(await there.locator("#bookings [name^=cancel]").count(), 0, "it is for its visitor to cancel");
-  await looksWell(there, "ticket-sent-phone");
+  const [buyerContext, friendContext] = [await newContext(browser, DESKTOP), await newContext(browser, PHONE)];
+  await buyerContext.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const { page, link } = await bookAndCopyLink(buyerContext, opening);
+  const reference = await textOf(page, "bookings .reference span:last-child");
+  const friendPage = await openPage(friendContext, link);
+  await friendPage.waitForSelector("#bookings .code path");
+  assert.equal(await textOf(friendPage, "bookings .reference span:last-child"), reference);
+  assert.equal(await textOf(friendPage, "headline"), titles.ko);
+  assert.equal(await friendPage.locator("#bookings [name^=cancel]").count(), 0, "it is for its visitor to cancel");
+  await assertAccessible(friendPage, "ticket-sent-phone");
   await page.click("#bookings [name^=cancel]");
   await page.click("#confirm-go");
   await page.waitForFunction(() => document.getElementById("bookings").textContent.includes("cancelled"));
-  await there.reload();
-  await there.waitForFunction(() => document.querySelector("#bookings h2")?.textContent === "취소된 예매입니다.");
-  await done(first, second);
+  await friendPage.reload();
+  await friendPage.waitForFunction(() => document.querySelector("#bookings h2")?.textContent === "취소된 예매입니다.");
+  await closeContexts(buyerContext, friendContext);
 });
 
 test("a link that is no ticket's says so", async () => {
   const opening = await service.schedule({ opensInS: 600 });
-  const context = await visitor(browser, DESKTOP);
-  const page = await open(context, `${service.base}/openings/${opening}#ticket=eyJhbGciOiJub25lIn0.e30.`);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openPage(context, `${service.base}/openings/${opening}#ticket=eyJhbGciOiJub25lIn0.e30.`);
   await page.waitForFunction(() => document.getElementById("seat-notice").textContent === "This link belongs to no ticket.");
-  await scene(page, "before");
-  await done(context);
+  await waitForScene(page, "before");
+  await closeContexts(context);
 });
 
 test("an open page shows the house's seats that go on sale and those that are added, and a ticket its new seat", async () => {
   const seating = (...ids) => ({ name: "Hall", zones: [{ rows: [{ row_number: "G", seats: ids.map((id) => ({ seat_guid: id })) }] }] });
   const halls = { plans: { hall: seating("G6", "G7") }, details: { hall: { kinds: { G6: "house" } } } };
   const opening = await service.schedule({ opensInS: 1, halls });
-  const context = await visitor(browser, DESKTOP);
-  const page = await open(context, `${service.base}/openings/${opening}`);
-  const seat = (id, state) => page.waitForSelector(`#map [data-seat="${id}"][data-state="${state}"]`, { state: "attached" });
-  await scene(page, "open");
+  const context = await newContext(browser, DESKTOP);
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
+  const waitForSeat = (id, state) => page.waitForSelector(`#map [data-seat="${id}"][data-state="${state}"]`, { state: "attached" });
+  await waitForScene(page, "open");
   await joinAndEnter(page);
-  await seat("G6", "blocked");
+  await waitForSeat("G6", "blocked");
   await service.operate("PATCH", `${opening}/showings/evening/seats`, { free: ["G6"] });
-  await seat("G6", "free");
+  await waitForSeat("G6", "free");
   await page.click('#map [data-seat="G6"]');
   await page.click("#hold");
   await page.waitForSelector("#held [name^=confirm]");
   await service.operate("PUT", `${opening}/plans/more`, { seating: seating("G5", "G6", "G7") });
   await service.operate("PATCH", `${opening}/showings/evening`, { plan: "more" });
   await page.click("#second-action");
-  await seat("G5", "free");
-  await seat("G6", "mine");
+  await waitForSeat("G5", "free");
+  await waitForSeat("G6", "mine");
   await page.click("#second-action");
-  const [booked] = await Promise.all([page.waitForResponse(/\/bookings\/[^/]+$/), page.click("#held [name^=confirm]")]);
-  await service.operate("PATCH", `${opening}/bookings/${(await booked.json()).booking}`, { seats: ["G5"] });
+  const [bookingResponse] = await Promise.all([page.waitForResponse(/\/bookings\/[^/]+$/), page.click("#held [name^=confirm]")]);
+  await service.operate("PATCH", `${opening}/bookings/${(await bookingResponse.json()).booking}`, { seats: ["G5"] });
   await page.reload();
   await page.waitForFunction(() => document.getElementById("bookings").textContent.includes("G5"));
-  await done(context);
+  await closeContexts(context);
 });

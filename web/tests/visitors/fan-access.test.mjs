@@ -4,75 +4,76 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  DESKTOP, HOUR_S, done, inHours, joins, looksWell, open, scene, startBrowserAndService, visitor,
+  DESKTOP, HOUR_S, assertAccessible, closeContexts, inHours, joinQueue, newContext, openPage, startBrowserAndService,
+  waitForScene,
 } from "../support/index.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const PATIENT = { enter_within_s: HOUR_S, stay_for_s: HOUR_S, hold_for_s: HOUR_S, away_after_s: HOUR_S };
+const LONG_DEADLINES = { enter_within_s: HOUR_S, stay_for_s: HOUR_S, hold_for_s: HOUR_S, away_after_s: HOUR_S };
 // A file of usher's stands in for the organiser's sign-in page.
 const { service, browser } = await startBrowserAndService((base) => ({
   USHER_PAGES__SIGN_IN_URL: `${base}/web/shared/icon.svg?opening={opening}&language={language}`,
 }));
 
-const press = (/** @type {Page} */ page, /** @type {string} */ action) => page.click(`[data-does=${action}]:not([aria-disabled=true]):visible`);
-const hears = (/** @type {Page} */ page, /** @type {string} */ hasText) => page.locator("#live", { hasText }).waitFor({ state: "attached" });
+const clickAction = (/** @type {Page} */ page, /** @type {string} */ action) => page.click(`[data-does=${action}]:not([aria-disabled=true]):visible`);
+const waitForAnnouncement = (/** @type {Page} */ page, /** @type {string} */ hasText) => page.locator("#live", { hasText }).waitFor({ state: "attached" });
 
 test("a visitor over the source limit waits for a place behind the draw, also across a reload", async () => {
-  const opening = await service.schedule({ opensInS: HOUR_S / 2, policy: { ...PATIENT, max_per_source: 1, max_per_source_after_draw: 2 } });
-  await joins(service, opening);
-  const context = await visitor(browser, { viewport: { width: 390, height: 664 }, locale: "ko-KR", reducedMotion: "reduce" });
-  const page = await open(context, `${service.base}/openings/${opening}`);
-  await press(page, "join");
-  await hears(page, "로그인하면 이 제한을 받지 않습니다");
-  await looksWell(page, "source-limit-phone");
-  await press(page, "defer");
+  const opening = await service.schedule({ opensInS: HOUR_S / 2, policy: { ...LONG_DEADLINES, max_per_source: 1, max_per_source_after_draw: 2 } });
+  await joinQueue(service, opening);
+  const context = await newContext(browser, { viewport: { width: 390, height: 664 }, locale: "ko-KR", reducedMotion: "reduce" });
+  const page = await openPage(context, `${service.base}/openings/${opening}`);
+  await clickAction(page, "join");
+  await waitForAnnouncement(page, "로그인하면 이 제한을 받지 않습니다");
+  await assertAccessible(page, "source-limit-phone");
+  await clickAction(page, "defer");
   await page.reload();
-  await scene(page, "deferred");
-  await looksWell(page, "deferred-phone");
+  await waitForScene(page, "deferred");
+  await assertAccessible(page, "deferred-phone");
   await service.openNow(opening);
-  await scene(page, "turn");
-  await done(context);
+  await waitForScene(page, "turn");
+  await closeContexts(context);
 });
 
 test("a presale says when the next phase starts, and a customer who books signs in again for more", async () => {
   const phases = [{ starts_at: inHours(0.5), join: "claim" }];
-  const opening = await service.schedule({ opensInS: 0, policy: { ...PATIENT, join: "claim", groups: ["fan-club"], max_seats: 3, rejoin: true, phases } });
-  const context = await visitor(browser, { ...DESKTOP, reducedMotion: "reduce" });
-  const link = () => `${service.base}/openings/${opening}#claim=${service.frontend.claim("kim", { expiresInS: HOUR_S })}`;
-  const page = await open(context, link());
-  const signsIn = async () => {
-    await press(page, "signIn");
+  const opening = await service.schedule({ opensInS: 0, policy: { ...LONG_DEADLINES, join: "claim", groups: ["fan-club"], max_seats: 3, rejoin: true, phases } });
+  const context = await newContext(browser, { ...DESKTOP, reducedMotion: "reduce" });
+  const signedInUrl = () => `${service.base}/openings/${opening}#claim=${service.frontend.claim("kim", { expiresInS: HOUR_S })}`;
+  const page = await openPage(context, signedInUrl());
+  const completeSignIn = async () => {
+    await clickAction(page, "signIn");
     await page.waitForURL(`**/icon.svg?opening=${opening}&language=en`);
-    await page.goto(link());
+    await page.goto(signedInUrl());
   };
-  await press(page, "join");
-  await hears(page, "with presale access can get in line. The next sales phase starts on");
-  await looksWell(page, "presale-desktop");
+  await clickAction(page, "join");
+  await waitForAnnouncement(page, "with presale access can get in line. The next sales phase starts on");
+  await assertAccessible(page, "presale-desktop");
   // What a phase does when it starts.
   await service.operate("PATCH", `${opening}/policy`, { groups: [], phases: [] });
-  await press(page, "join");
-  await scene(page, "claim-needed");
-  await signsIn();
-  await press(page, "join");
-  await press(page, "enter");
+  await clickAction(page, "join");
+  await waitForScene(page, "claim-needed");
+  await completeSignIn();
+  await clickAction(page, "join");
+  await clickAction(page, "enter");
   for (const seat of ["G6", "G7"]) await page.click(`[data-seat=${seat}][data-state=free]`);
   await page.click("#hold");
   await page.click("#held [name^=confirm]");
-  await scene(page, "done");
+  await waitForScene(page, "done");
   await page.waitForSelector("#bookings .code");
-  await looksWell(page, "book-more-desktop");
+  await assertAccessible(page, "book-more-desktop");
 
-  await signsIn();
-  await press(page, "again");
-  await scene(page, "turn");
+  await completeSignIn();
+  await clickAction(page, "again");
+  await waitForScene(page, "turn");
   assert.match(await page.innerText("#bookings"), /G6 and G7/);
-  await press(page, "enter");
+  await clickAction(page, "enter");
   await page.click("[data-seat=G8][data-state=free]");
   await page.click("#hold");
   await page.click("#held [name^=confirm]");
-  await scene(page, "done");
+  await waitForScene(page, "done");
   await page.locator("#bookings .code").nth(1).waitFor();
   assert.ok(await page.isHidden("#second-action"), "the limit is reached");
-  await done(context);
+  await closeContexts(context);
 });

@@ -12,29 +12,29 @@ import { fitted } from "../../seats/section-map.js";
 import { period } from "../../seats/showings.js";
 import { Refusal } from "../../waiting-room/refusal.js";
 import { scene } from "../../waiting-room/scene.js";
-import { won } from "../support/fixtures.mjs";
+import { krw } from "../support/fixtures.mjs";
 
 test("a showing overrides the plan's prices key by key, and its ticket types as a whole", () => {
   const plan = {
-    category_prices: { Prime: won(27), Side: won(15) }, seat_prices: { G1: won(5) },
-    ticket_types: [{ name: "Adult" }, { name: "Youth", category_prices: { Prime: won(20) } }],
+    category_prices: { Prime: krw(27), Side: krw(15) }, seat_prices: { G1: krw(5) },
+    ticket_types: [{ name: "Adult" }, { name: "Youth", category_prices: { Prime: krw(20) } }],
   };
-  const showing = { category_prices: { Prime: won(30) }, ticket_types: [{ name: "Guest" }, { name: "Senior", category_prices: { Side: won(9) } }] };
-  const offers = (/** @type {Fares} */ fares, /** @type {string} */ seat, /** @type {string} */ category) => fares.offers(seat, category).map(({ type, price }) => `${type} ${price?.amount}`);
-  assert.deepEqual(offers(new Fares(plan), "G7", "Prime"), ["Adult 27", "Youth 20"]);
-  assert.deepEqual(offers(new Fares(plan), "G1", "Prime"), ["Adult 5", "Youth 5"]);
-  assert.deepEqual(offers(new Fares(plan), "G1", "Side"), ["Adult 5"]);
-  assert.deepEqual(offers(new Fares(plan), "G7", "constructor"), ["Adult undefined"]);
-  assert.deepEqual(offers(new Fares(plan, showing), "G7", "Prime"), ["Guest 30"]);
-  assert.deepEqual(offers(new Fares(plan, showing), "G7", "Side"), ["Guest 15", "Senior 9"]);
-  assert.deepEqual(offers(new Fares(plan, { seat_prices: { G1: won(0) }, ticket_types: [] }), "G1", "Prime"), ["Adult 0", "Youth 0"]);
+  const showing = { category_prices: { Prime: krw(30) }, ticket_types: [{ name: "Guest" }, { name: "Senior", category_prices: { Side: krw(9) } }] };
+  const offerLabels = (/** @type {Fares} */ fares, /** @type {string} */ seat, /** @type {string} */ category) => fares.offers(seat, category).map(({ type, price }) => `${type} ${price?.amount}`);
+  assert.deepEqual(offerLabels(new Fares(plan), "G7", "Prime"), ["Adult 27", "Youth 20"]);
+  assert.deepEqual(offerLabels(new Fares(plan), "G1", "Prime"), ["Adult 5", "Youth 5"]);
+  assert.deepEqual(offerLabels(new Fares(plan), "G1", "Side"), ["Adult 5"]);
+  assert.deepEqual(offerLabels(new Fares(plan), "G7", "constructor"), ["Adult undefined"]);
+  assert.deepEqual(offerLabels(new Fares(plan, showing), "G7", "Prime"), ["Guest 30"]);
+  assert.deepEqual(offerLabels(new Fares(plan, showing), "G7", "Side"), ["Guest 15", "Senior 9"]);
+  assert.deepEqual(offerLabels(new Fares(plan, { seat_prices: { G1: krw(0) }, ticket_types: [] }), "G1", "Prime"), ["Adult 0", "Youth 0"]);
 });
 
 test("a seat without a category has no price, and one without a number is not called by its UUID", () => {
   const seats = [{ seat_guid: "a", seat_number: "10", category: "Prime" }, { seat_guid: "b", seat_number: "11", category: "" }, { seat_guid: "0b0e7a0c-1111-4222-8333-444444444444", category: "Prime" }];
   const seating = { name: "Hall", categories: [{ name: "Prime" }], zones: [{ name: "", rows: [{ row_number: "K", seats }] }] };
-  const hall = new Hall({ seating, front: null, details: { kinds: {}, blocked: {}, category_prices: { Prime: won(27) } } });
-  assert.deepEqual([hall.seats[1].price, total(hall.seats)], [null, [won(54)]]);
+  const hall = new Hall({ seating, front: null, details: { kinds: {}, blocked: {}, category_prices: { Prime: krw(27) } } });
+  assert.deepEqual([hall.seats[1].price, total(hall.seats)], [null, [krw(54)]]);
   assert.deepEqual([seatList("en", hall.seats), seatList("ko", hall.seats.slice(0, 2))], ["K10, K11, and K3", "K열 10, 11번"]);
 });
 
@@ -46,64 +46,64 @@ test("a showing's time has its weekday and end, and names the zone unless it is 
   assert.match(period("en", { ...showing, time_zone: "Europe/Berlin" }), /^Mon, Dec 24, 2035, 11:00.AM–1:10.PM \(GMT\+1\)$/);
 });
 
-const hours = (/** @type {number} */ count) => new Date(count * 3_600_000).toISOString();
+const atHour = (/** @type {number} */ hour) => new Date(hour * 3_600_000).toISOString();
 /** @returns {any} */
-const shown = (/** @type {object} */ model) => scene({ status: { state: "open", title: "Film", closes_at: hours(2), serving_number: 0, rules: {} }, served: 0, ...model }, en.page, "en", 0);
+const sceneFor = (/** @type {object} */ model) => scene({ status: { state: "open", title: "Film", closes_at: atHour(2), serving_number: 0, rules: {} }, served: 0, ...model }, en.page, "en", 0);
 
 test("the scene follows the seats once the queue ticket is over, and a cancelled event replaces the queue", () => {
   for (const state of ["done", "left", "spent"]) {
     const ticket = { state };
-    assert.equal(shown({ ticket, awaitsPayment: true }).name, "paying", state);
-    assert.deepEqual([shown({ ticket, booked: true }).name, shown({ ticket, booked: true }).action], ["done", undefined], state);
-    assert.equal(shown({ ticket, cancelled: true }).action.does, "again", state);
-    assert.equal(shown({ ticket, cancelled: true, isCalledOff: true }).action, null, state);
+    assert.equal(sceneFor({ ticket, awaitsPayment: true }).name, "paying", state);
+    assert.deepEqual([sceneFor({ ticket, booked: true }).name, sceneFor({ ticket, booked: true }).action], ["done", undefined], state);
+    assert.equal(sceneFor({ ticket, cancelled: true }).action.does, "again", state);
+    assert.equal(sceneFor({ ticket, cancelled: true, isCalledOff: true }).action, null, state);
   }
   for (const state of [null, "lobby", "waiting", "away", "admitted", "inside", "left"]) {
-    assert.equal(shown({ ticket: state && { state }, isCalledOff: true }).headline, "This event is cancelled", String(state));
+    assert.equal(sceneFor({ ticket: state && { state }, isCalledOff: true }).headline, "This event is cancelled", String(state));
   }
 });
 
 test("neither the estimate nor the chance promises what cannot happen", () => {
-  const waiting = (/** @type {number} */ expected, more = {}) => shown({
-    ticket: { state: "waiting", number: 9, position: 9, ahead: 8, chance: 1, eta: { early: hours(expected / 2), expected: hours(expected), late: hours(expected * 3) } }, ...more,
+  const waitingScene = (/** @type {number} */ expectedHours, overrides = {}) => sceneFor({
+    ticket: { state: "waiting", number: 9, position: 9, ahead: 8, chance: 1, eta: { early: atHour(expectedHours / 2), expected: atHour(expectedHours), late: atHour(expectedHours * 3) } }, ...overrides,
   });
-  assert.equal(waiting(0.5).label, "In about 30 minutes · 15 minutes to 2 hours");
-  assert.equal(waiting(1).label, "In about 60 minutes");
-  assert.match(waiting(17).label, /^Sales end on .*, probably before your turn/);
-  assert.deepEqual(waiting(1, { hasOtherShowings: true }).facts[0], ["A seat left in any showing", "almost sure"]);
-  assert.doesNotMatch(String(waiting(1, { isShowingGone: true }).facts), /almost sure/);
+  assert.equal(waitingScene(0.5).label, "In about 30 minutes · 15 minutes to 2 hours");
+  assert.equal(waitingScene(1).label, "In about 60 minutes");
+  assert.match(waitingScene(17).label, /^Sales end on .*, probably before your turn/);
+  assert.deepEqual(waitingScene(1, { hasOtherShowings: true }).facts[0], ["A seat left in any showing", "almost sure"]);
+  assert.doesNotMatch(String(waitingScene(1, { isShowingGone: true }).facts), /almost sure/);
 });
 
-const actions = (/** @type {object} */ model) => [shown(model).action?.does, shown(model).second?.does].filter(Boolean).join(" ");
+const offeredActions = (/** @type {object} */ model) => [sceneFor(model).action?.does, sceneFor(model).second?.does].filter(Boolean).join(" ");
 
 test("a refusal offers only the ways in that exist", () => {
-  assert.equal(actions({ refused: "source-limit", canSignIn: true, mayDefer: true }), "signIn defer");
-  assert.equal(actions({ refused: "source-limit" }), "join");
-  assert.equal(actions({ refused: "source-blocked" }), "");
-  assert.doesNotMatch(shown({ refused: "source-blocked" }).text, /sign in/);
-  for (const refused of ["source-blocked", "not-in-group", "claim-needed", "claim-refused"]) assert.equal(actions({ refused, canSignIn: true }), "signIn", refused);
-  assert.equal(actions({ refused: "already-served", canSignIn: true }), "");
+  assert.equal(offeredActions({ refused: "source-limit", canSignIn: true, mayDefer: true }), "signIn defer");
+  assert.equal(offeredActions({ refused: "source-limit" }), "join");
+  assert.equal(offeredActions({ refused: "source-blocked" }), "");
+  assert.doesNotMatch(sceneFor({ refused: "source-blocked" }).text, /sign in/);
+  for (const refused of ["source-blocked", "not-in-group", "claim-needed", "claim-refused"]) assert.equal(offeredActions({ refused, canSignIn: true }), "signIn", refused);
+  assert.equal(offeredActions({ refused: "already-served", canSignIn: true }), "");
 });
 
 test("a customer can get in line again under the limit, with a fresh claim if they had one, unless they were removed", () => {
   const customer = { status: { state: "open", title: "Film", rules: { rejoin: true } }, ticket: { state: "done" }, booked: true, room: 1 };
   const member = { ...customer, wasSignedIn: true, canSignIn: true };
-  assert.deepEqual([customer, { ...customer, room: 0 }, member, { ...member, hasClaim: true }, { ...member, canSignIn: false }].map(actions), ["again", "", "signIn", "again", ""]);
+  assert.deepEqual([customer, { ...customer, room: 0 }, member, { ...member, hasClaim: true }, { ...member, canSignIn: false }].map(offeredActions), ["again", "", "signIn", "again", ""]);
   const removed = { ...customer, removedFor: "Resale" };
-  assert.deepEqual([shown(removed).name, actions(removed)], ["done", ""]);
-  assert.match(shown(removed).text, /does not cancel a booking. Reason: Resale$/);
-  assert.equal(actions({ ...member, ticket: { state: "spent" }, booked: false, removedFor: "Resale" }), "");
+  assert.deepEqual([sceneFor(removed).name, offeredActions(removed)], ["done", ""]);
+  assert.match(sceneFor(removed).text, /does not cancel a booking. Reason: Resale$/);
+  assert.equal(offeredActions({ ...member, ticket: { state: "spent" }, booked: false, removedFor: "Resale" }), "");
 });
 
 test("a refusal ends when its phase starts, but not when that is postponed", () => {
   const refusal = new Refusal({ remember() {}, recall: () => null, forget() {} }, () => assert.fail("joined unasked"));
-  const after = (/** @type {number} */ now, /** @type {number} */ next) => {
-    refusal.follow({ state: "open", server_time: hours(now), rules: { next_phase_at: hours(next) } });
+  const refusalAt = (/** @type {number} */ nowHour, /** @type {number} */ nextPhaseHour) => {
+    refusal.follow({ state: "open", server_time: atHour(nowHour), rules: { next_phase_at: atHour(nextPhaseHour) } });
     return refusal.kind;
   };
-  after(0, 1);
-  refusal.note({ kind: "not-in-group", document: { retry_at: hours(1) } });
-  assert.deepEqual([after(0.5, 2), after(2, 2), after(2, 5)], ["not-in-group", "not-in-group", null]);
+  refusalAt(0, 1);
+  refusal.note({ kind: "not-in-group", document: { retry_at: atHour(1) } });
+  assert.deepEqual([refusalAt(0.5, 2), refusalAt(2, 2), refusalAt(2, 5)], ["not-in-group", "not-in-group", null]);
 });
 
 test("a section shows the lines that fit, and no label covers another", () => {

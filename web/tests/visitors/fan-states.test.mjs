@@ -4,38 +4,40 @@
 
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
-import { inHours, known, looksWell, startBrowserAndService, visitor, waitForState } from "../support/index.mjs";
-import { cast, settles } from "./fan-fixtures.mjs";
+import {
+  assertAccessible, inHours, newContext, pollOpening, startBrowserAndService, waitForState,
+} from "../support/index.mjs";
+import { createSale, waitForPageState } from "./fan-fixtures.mjs";
 
 /**
  * @typedef {import("./fan-fixtures.mjs").Expected} Expected
- * @typedef {Awaited<ReturnType<typeof cast>>} Sale
- * @typedef {Partial<Expected> & {anew?: boolean}} Cell Adds to the earlier texts, unless `anew`.
+ * @typedef {Awaited<ReturnType<typeof createSale>>} Sale
+ * @typedef {Partial<Expected> & {resetTexts?: boolean}} Cell Adds to the earlier texts, unless `anew`.
  *
  * @typedef {object} Row
- * @property {(sale: Sale) => Promise<any>} act
+ * @property {(controlOpening: Sale) => Promise<any>} perform
  * @property {Record<string, Cell>} cells By fans' names, separated by spaces.
  * @property {boolean} [isPolled] Pages learn of it when the fan returns to the tab, or within 30 seconds.
  */
 
 /** `absent` has a slow payment like `paying`, but has the page open only for reloads. `friend` has a link to `booked`'s ticket.
  * @type {Record<string, Cell>} */
-const START = {
-  browsing: { scene: "open", can: "join", shows: ["Lumen Hongdae"] },
-  lobby: { scene: "lobby", shows: ["Lumen Hongdae"] },
-  waiting: { scene: "waiting", shows: ["Lumen Hongdae"] },
-  called: { scene: "turn", can: "enter", shows: ["Lumen Hongdae"] },
-  choosing: { scene: "inside", can: "choose", shows: ["Lumen Hongdae"] },
-  holding: { scene: "inside", can: "pay release", hears: "C1 held for you", shows: ["Lumen Hongdae"] },
-  "paying absent": { scene: "paying", can: "release", shows: ["Pay by", "₩18,000"] },
-  "booked friend": { scene: "done", can: "code", shows: ["A1 and A2"] },
+const INITIAL_STATES = {
+  browsing: { scene: "open", controls: "join", visibleTexts: ["Lumen Hongdae"] },
+  lobby: { scene: "lobby", visibleTexts: ["Lumen Hongdae"] },
+  waiting: { scene: "waiting", visibleTexts: ["Lumen Hongdae"] },
+  called: { scene: "turn", controls: "enter", visibleTexts: ["Lumen Hongdae"] },
+  choosing: { scene: "inside", controls: "choose", visibleTexts: ["Lumen Hongdae"] },
+  holding: { scene: "inside", controls: "pay release", announcement: "C1 held for you", visibleTexts: ["Lumen Hongdae"] },
+  "paying absent": { scene: "paying", controls: "release", visibleTexts: ["Pay by", "₩18,000"] },
+  "booked friend": { scene: "done", controls: "code", visibleTexts: ["A1 and A2"] },
 };
-const FANS = Object.keys(START).flatMap((names) => names.split(" "));
-const ALL = FANS.join(" ");
-const CANCELLED = "This showing is cancelled.";
-const RELEASED = "Your seats are no longer held";
-const REASON = "<b>Automated</b> joins";
-const NO_COUNTS = ["Sold out", ...[19, 20, 21, 22, 23, 24].map((count) => `${count} left`)];
+const FANS = Object.keys(INITIAL_STATES).flatMap((names) => names.split(" "));
+const ALL_FANS = FANS.join(" ");
+const CANCELLED_TEXT = "This showing is cancelled.";
+const RELEASED_TEXT = "Your seats are no longer held";
+const REMOVAL_REASON = "<b>Automated</b> joins";
+const AVAILABILITY_TEXTS = ["Sold out", ...[19, 20, 21, 22, 23, 24].map((count) => `${count} left`)];
 
 const { service, browser } = await startBrowserAndService({
   USHER_PAGES__PAYMENT_URL: "https://shop.example/pay?hold={hold}",
@@ -45,119 +47,119 @@ let context;
 /** @type {Record<string, import("playwright-core").Page>} */
 const tabs = {};
 
-/** @type {(method: string, path: string, body?: object) => Row["act"]} */
-const inBoth = (method, path, body) => async ({ opening, later }) => {
-  await service.operate(method, `${later}/${path}`, body);
+/** @type {(method: string, path: string, body?: object) => Row["perform"]} */
+const inBothOpenings = (method, path, body) => async ({ opening, lobbyOpening }) => {
+  await service.operate(method, `${lobbyOpening}/${path}`, body);
   return service.operate(method, `${opening}/${path}`, body);
 };
-/** @type {(verb: string) => Row["act"]} */
-const sale = (verb) => ({ opening }) => service.operate("POST", `${opening}/${verb}`);
-/** @type {(fan: {opening: string, held: {hold: string}[]}) => Promise<any>} */
-const release = ({ opening, held }) => service.operate("DELETE", `${opening}/holds/${held[0].hold}`);
-const linkTo = async (/** @type {string} */ booking) => `#ticket=${(await service.operate("POST", `${booking}/code`)).code}`;
+/** @type {(verb: string) => Row["perform"]} */
+const controlOpening = (verb) => ({ opening }) => service.operate("POST", `${opening}/${verb}`);
+/** @type {(fan: {opening: string, holdRecords: {hold: string}[]}) => Promise<any>} */
+const releaseHold = ({ opening, holdRecords }) => service.operate("DELETE", `${opening}/holds/${holdRecords[0].hold}`);
+const ticketFragment = async (/** @type {string} */ booking) => `#ticket=${(await service.operate("POST", `${booking}/code`)).code}`;
 
 /** @type {Record<string, Row>} */
-const TABLE = {
-  message: { act: inBoth("PUT", "message", { message: "Doors open at six." }), cells: { [ALL]: { news: ["Doors open at six."] } } },
-  postpone: { act: inBoth("PATCH", "showings/evening", { starts_at: inHours(48) }), cells: { [ALL]: { news: ["The time has changed. It was"], hears: "" } } },
+const STAFF_ACTIONS = {
+  message: { perform: inBothOpenings("PUT", "message", { message: "Doors open at six." }), cells: { [ALL_FANS]: { notices: ["Doors open at six."] } } },
+  postpone: { perform: inBothOpenings("PATCH", "showings/evening", { starts_at: inHours(48) }), cells: { [ALL_FANS]: { notices: ["The time has changed. It was"], announcement: "" } } },
   relocate: {
-    act: inBoth("PATCH", "showings/evening", { venue: "Lumen Sinchon" }),
-    cells: { [ALL]: { news: ["The venue has changed. It was Lumen Hongdae."], shows: ["Lumen Sinchon"] } },
+    perform: inBothOpenings("PATCH", "showings/evening", { venue: "Lumen Sinchon" }),
+    cells: { [ALL_FANS]: { notices: ["The venue has changed. It was Lumen Hongdae."], visibleTexts: ["Lumen Sinchon"] } },
   },
   reprice: {
-    act: inBoth("PATCH", "showings/evening", { prices: { category_prices: { Front: { amount: 99_000, currency: "KRW" } } } }),
-    cells: { "lobby waiting called choosing": { shows: ["₩99,000"] }, "holding paying absent booked friend": { hides: ["₩99,000"] } },
+    perform: inBothOpenings("PATCH", "showings/evening", { prices: { category_prices: { Front: { amount: 99_000, currency: "KRW" } } } }),
+    cells: { "lobby waiting called choosing": { visibleTexts: ["₩99,000"] }, "holding paying absent booked friend": { hiddenTexts: ["₩99,000"] } },
   },
   move: {
-    act: ({ booking }) => service.operate("PATCH", booking, { seats: ["A5", "A6"] }), isPolled: true,
-    cells: { "booked friend": { anew: true, news: ["Your seats have changed", "The time has changed", "The venue has changed"], shows: ["A5 and A6"], hides: ["₩99,000"] } },
+    perform: ({ booking }) => service.operate("PATCH", booking, { seats: ["A5", "A6"] }), isPolled: true,
+    cells: { "booked friend": { resetTexts: true, notices: ["Your seats have changed", "The time has changed", "The venue has changed"], visibleTexts: ["A5 and A6"], hiddenTexts: ["₩99,000"] } },
   },
-  pause: { act: sale("pause"), cells: { waiting: { scene: "paused", news: ["The line is paused"] } } },
-  resume: { act: sale("resume"), cells: { waiting: { anew: true, scene: "waiting", hides: ["paused"] } } },
+  pause: { perform: controlOpening("pause"), cells: { waiting: { scene: "paused", notices: ["The line is paused"] } } },
+  resume: { perform: controlOpening("resume"), cells: { waiting: { resetTexts: true, scene: "waiting", hiddenTexts: ["paused"] } } },
   "cancel the showing": {
-    act: inBoth("PATCH", "showings/evening", { cancelled: true }),
+    perform: inBothOpenings("PATCH", "showings/evening", { cancelled: true }),
     cells: {
-      "browsing lobby waiting called choosing holding": { anew: true, news: [`${CANCELLED} Please choose another showing.`], shows: ["Lumen Sinchon"], hides: NO_COUNTS },
-      choosing: { can: "" },
-      holding: { can: "", news: ["Your hold on C1 was released."] },
-      "paying absent": { anew: true, scene: "left", can: "again", news: [RELEASED, CANCELLED, "was released", "you get your money back"], hides: ["You have left"] },
-      "booked friend": { anew: true, can: "again", news: [CANCELLED, "This booking was cancelled."], shows: ["The organiser refunds what you paid."] },
+      "browsing lobby waiting called choosing holding": { resetTexts: true, notices: [`${CANCELLED_TEXT} Please choose another showing.`], visibleTexts: ["Lumen Sinchon"], hiddenTexts: AVAILABILITY_TEXTS },
+      choosing: { controls: "" },
+      holding: { controls: "", notices: ["Your hold on C1 was released."] },
+      "paying absent": { resetTexts: true, scene: "left", controls: "again", notices: [RELEASED_TEXT, CANCELLED_TEXT, "was released", "you get your money back"], hiddenTexts: ["You have left"] },
+      "booked friend": { resetTexts: true, controls: "again", notices: [CANCELLED_TEXT, "This booking was cancelled."], visibleTexts: ["The organiser refunds what you paid."] },
     },
   },
   "cancel the event": {
-    act: inBoth("PATCH", "showings/late", { cancelled: true }),
+    perform: inBothOpenings("PATCH", "showings/late", { cancelled: true }),
     cells: {
-      "browsing lobby waiting called choosing holding": { anew: true, hides: NO_COUNTS },
-      "paying absent": { anew: true, news: [CANCELLED, "was released", "you get your money back"] },
-      "browsing lobby waiting called choosing holding paying absent": { scene: "called-off", can: "", news: ["This event is cancelled"] },
-      "booked friend": { can: "" },
+      "browsing lobby waiting called choosing holding": { resetTexts: true, hiddenTexts: AVAILABILITY_TEXTS },
+      "paying absent": { resetTexts: true, notices: [CANCELLED_TEXT, "was released", "you get your money back"] },
+      "browsing lobby waiting called choosing holding paying absent": { scene: "called-off", controls: "", notices: ["This event is cancelled"] },
+      "booked friend": { controls: "" },
     },
   },
   "sell the showing again": {
-    act: async (given) => {
-      await waitForState(service, given.booking, "", "cancelled");
-      return inBoth("PATCH", "showings/evening", { cancelled: false })(given);
+    perform: async (sale) => {
+      await waitForState(service, sale.booking, "", "cancelled");
+      return inBothOpenings("PATCH", "showings/evening", { cancelled: false })(sale);
     },
     cells: {
-      [ALL]: { anew: true, hides: [CANCELLED, "This event is cancelled"] },
-      browsing: { scene: "open", can: "join" },
+      [ALL_FANS]: { resetTexts: true, hiddenTexts: [CANCELLED_TEXT, "This event is cancelled"] },
+      browsing: { scene: "open", controls: "join" },
       lobby: { scene: "lobby" },
       waiting: { scene: "waiting" },
-      called: { scene: "turn", can: "enter" },
-      "choosing holding": { scene: "inside", can: "choose" },
-      "paying absent": { scene: "left", can: "again", news: ["was released"] },
-      "booked friend": { can: "again", news: ["This booking was cancelled."] },
+      called: { scene: "turn", controls: "enter" },
+      "choosing holding": { scene: "inside", controls: "choose" },
+      "paying absent": { scene: "left", controls: "again", notices: ["was released"] },
+      "booked friend": { controls: "again", notices: ["This booking was cancelled."] },
     },
   },
   "remove the visitors": {
     // From the back, so that nobody moves up.
-    act: async ({ fans: { lobby, waiting, called, choosing, holding, booked } }) => {
-      await assert.rejects(service.operate("DELETE", `${booked.opening}/${booked.place}?reason=Booked`), /: 410 /);
-      let answer;
-      for (const { opening, place } of [lobby, waiting, called, choosing, holding]) {
-        answer = await service.operate("DELETE", `${opening}/${place}?reason=${encodeURIComponent(REASON)}`);
-        await known(service, opening, `/${place}`, (/** @type {any} */ { state } = {}) => ["spent", "done"].includes(state));
+    perform: async ({ fans: { lobby, waiting, called, choosing, holding, booked } }) => {
+      await assert.rejects(service.operate("DELETE", `${booked.opening}/${booked.ticketPath}?reason=Booked`), /: 410 /);
+      let response;
+      for (const { opening, ticketPath } of [lobby, waiting, called, choosing, holding]) {
+        response = await service.operate("DELETE", `${opening}/${ticketPath}?reason=${encodeURIComponent(REMOVAL_REASON)}`);
+        await pollOpening(service, opening, `/${ticketPath}`, (/** @type {any} */ { state } = {}) => ["spent", "done"].includes(state));
       }
-      return answer;
+      return response;
     },
     isPolled: true,
     cells: {
-      "lobby waiting called choosing holding": { anew: true, scene: "removed", can: "again", news: ["The organiser removed you from the line", `Reason: ${REASON}`] },
+      "lobby waiting called choosing holding": { resetTexts: true, scene: "removed", controls: "again", notices: ["The organiser removed you from the line", `Reason: ${REMOVAL_REASON}`] },
     },
   },
   "cancel a seat": {
-    act: ({ booking }) => service.operate("DELETE", `${booking}/seats/A2`), isPolled: true,
-    cells: { "booked friend": { anew: true, news: ["Your seats have changed"], hides: ["A1 and A2"] } },
+    perform: ({ booking }) => service.operate("DELETE", `${booking}/seats/A2`), isPolled: true,
+    cells: { "booked friend": { resetTexts: true, notices: ["Your seats have changed"], hiddenTexts: ["A1 and A2"] } },
   },
   "replace the code": {
-    act: ({ booking }) => service.operate("DELETE", `${booking}/code`), isPolled: true,
-    cells: { booked: { news: ["This ticket has a new code"] }, friend: { anew: true, scene: "open", can: "join", news: ["code was replaced"] } },
+    perform: ({ booking }) => service.operate("DELETE", `${booking}/code`), isPolled: true,
+    cells: { booked: { notices: ["This ticket has a new code"] }, friend: { resetTexts: true, scene: "open", controls: "join", notices: ["code was replaced"] } },
   },
-  drain: { act: sale("drain"), cells: { "browsing friend": { anew: true, scene: "draining", can: "", news: ["The line is closed"] } } },
+  drain: { perform: controlOpening("drain"), cells: { "browsing friend": { resetTexts: true, scene: "draining", controls: "", notices: ["The line is closed"] } } },
   "send the new link": {
-    act: async ({ opening, booking }) => {
+    perform: async ({ opening, booking }) => {
       await tabs.friend.goto(`${service.base}/web/shared/icon.svg`);
-      await tabs.friend.goto(`${service.base}/openings/${opening}${await linkTo(booking)}`);
+      await tabs.friend.goto(`${service.base}/openings/${opening}${await ticketFragment(booking)}`);
     },
-    cells: { friend: { anew: true, scene: "done", can: "code" } },
+    cells: { friend: { resetTexts: true, scene: "done", controls: "code" } },
   },
   close: {
     // A hold can still be paid for.
-    act: inBoth("POST", "close"),
-    cells: { "browsing lobby waiting called choosing": { anew: true, scene: "closed", can: "", news: ["Ticket sales have ended"] } },
+    perform: inBothOpenings("POST", "close"),
+    cells: { "browsing lobby waiting called choosing": { resetTexts: true, scene: "closed", controls: "", notices: ["Ticket sales have ended"] } },
   },
   "release unpaid holds": {
-    act: async ({ fans }) => { await release(fans.paying); return release(fans.absent); }, isPolled: true,
-    cells: { "paying absent": { anew: true, scene: "left", can: "", news: [RELEASED, "was released", "you get your money back"], hides: ["You have left"] } },
+    perform: async ({ fans }) => { await releaseHold(fans.paying); return releaseHold(fans.absent); }, isPolled: true,
+    cells: { "paying absent": { resetTexts: true, scene: "left", controls: "", notices: [RELEASED_TEXT, "was released", "you get your money back"], hiddenTexts: ["You have left"] } },
   },
   "cancel the booking": {
-    act: ({ booking }) => service.operate("DELETE", booking), isPolled: true,
-    cells: { "booked friend": { anew: true, can: "", news: ["This booking was cancelled."], shows: ["pays back"] } },
+    perform: ({ booking }) => service.operate("DELETE", booking), isPolled: true,
+    cells: { "booked friend": { resetTexts: true, controls: "", notices: ["This booking was cancelled."], visibleTexts: ["pays back"] } },
   },
 };
 
 /** Actions whose effects add up share a reload. Those that exclude each other need a sale each. */
-const SALES = {
+const SCENARIOS = {
   "an event that changes and is then cancelled": [
     ["message", "postpone", "relocate", "reprice", "move", "pause"], ["resume", "cancel the showing"], ["cancel the event"], ["sell the showing again"],
     ["remove the visitors"],
@@ -168,63 +170,63 @@ const SALES = {
 };
 
 before(async () => {
-  context = await visitor(browser, { viewport: { width: 390, height: 664 }, locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
+  context = await newContext(browser, { viewport: { width: 390, height: 664 }, locale: "en-US", reducedMotion: "reduce", serviceWorkers: "block" });
   // Each tab is a device of its own, at a fraction of a browser context's cost.
   await context.addInitScript(() => Object.defineProperty(window, "localStorage", { get: () => sessionStorage }));
   for (const name of FANS) tabs[name] = await context.newPage();
 });
 
 /** @param {Record<string, Expected>} expected @param {Record<string, Cell>} cells */
-function apply(expected, cells) {
-  for (const [names, { anew, news = [], shows = [], hides = [], ...state }] of Object.entries(cells)) {
+function applyCells(expected, cells) {
+  for (const [names, { resetTexts, notices = [], visibleTexts = [], hiddenTexts = [], ...state }] of Object.entries(cells)) {
     for (const name of names.split(" ")) {
-      const earlier = { ...expected[name], ...(anew ? { news: [], shows: [], hides: [] } : {}) };
-      expected[name] = { ...earlier, ...state, news: [...earlier.news, ...news], shows: [...earlier.shows, ...shows], hides: [...earlier.hides, ...hides] };
+      const previous = { ...expected[name], ...(resetTexts ? { notices: [], visibleTexts: [], hiddenTexts: [] } : {}) };
+      expected[name] = { ...previous, ...state, notices: [...previous.notices, ...notices], visibleTexts: [...previous.visibleTexts, ...visibleTexts], hiddenTexts: [...previous.hiddenTexts, ...hiddenTexts] };
     }
   }
 }
 
-for (const [story, rounds] of Object.entries(SALES)) {
-  test(`every fan's page stays true through ${story}`, async () => {
-    const given = await cast(service);
+for (const [scenario, rounds] of Object.entries(SCENARIOS)) {
+  test(`every fan's page stays true through ${scenario}`, async () => {
+    const sale = await createSale(service);
     /** @type {Record<string, Expected>} */
-    const expected = Object.fromEntries(FANS.map((name) => [name, { scene: "", can: "", hears: "", news: [], shows: [], hides: [] }]));
-    apply(expected, START);
-    const check = (/** @type {string} */ when, names = FANS) => Promise.all(names.map((name) => settles(tabs[name], expected[name], `${name}, ${when}`)));
-    const elsewhere = `${service.base}/web/shared/icon.svg`;
-    const link = await linkTo(given.booking);
-    for (const [name, fan] of Object.entries(given.fans)) {
-      await tabs[name].goto(elsewhere);
-      await tabs[name].evaluate((/** @type {any} */ { opening, secret, held }) => {
-        if (secret) Object.assign(sessionStorage, { [`usher:${opening}`]: secret, [`usher:${opening}:holds`]: JSON.stringify(held) });
+    const expected = Object.fromEntries(FANS.map((name) => [name, { scene: "", controls: "", announcement: "", notices: [], visibleTexts: [], hiddenTexts: [] }]));
+    applyCells(expected, INITIAL_STATES);
+    const checkTabs = (/** @type {string} */ label, names = FANS) => Promise.all(names.map((name) => waitForPageState(tabs[name], expected[name], `${name}, ${label}`)));
+    const blankUrl = `${service.base}/web/shared/icon.svg`;
+    const link = await ticketFragment(sale.booking);
+    for (const [name, fan] of Object.entries(sale.fans)) {
+      await tabs[name].goto(blankUrl);
+      await tabs[name].evaluate((/** @type {any} */ { opening, secret, holdRecords }) => {
+        if (secret) Object.assign(sessionStorage, { [`usher:${opening}`]: secret, [`usher:${opening}:holds`]: JSON.stringify(holdRecords) });
       }, JSON.parse(JSON.stringify(fan)));
       await tabs[name].goto(`${service.base}/openings/${fan.opening}${name === "friend" ? link : ""}`);
     }
-    await check("at the start");
+    await checkTabs("at the start");
 
-    const present = FANS.filter((name) => name !== "absent");
+    const openTabs = FANS.filter((name) => name !== "absent");
     for (const actions of rounds) {
-      await tabs.absent.goto(elsewhere);
+      await tabs.absent.goto(blankUrl);
       for (const action of actions) {
-        const { act, cells, isPolled } = TABLE[action];
-        const answer = await act(given);
+        const { perform, cells, isPolled } = STAFF_ACTIONS[action];
+        const response = await perform(sale);
         if (isPolled) {
-          await known(service, given.opening, `?after=${answer.as_of}`);
-          await Promise.all(present.map((name) => tabs[name].evaluate(() => document.dispatchEvent(new Event("visibilitychange")))));
+          await pollOpening(service, sale.opening, `?after=${response.as_of}`);
+          await Promise.all(openTabs.map((name) => tabs[name].evaluate(() => document.dispatchEvent(new Event("visibilitychange")))));
         }
-        apply(expected, cells);
-        await check(`live after "${action}"`, present);
+        applyCells(expected, cells);
+        await checkTabs(`live after "${action}"`, openTabs);
       }
-      for (const name of present) await tabs[name].reload();
-      await tabs.absent.goto(`${service.base}/openings/${given.opening}`);
-      await check(`reloaded after "${actions.join('", "')}"`);
+      for (const name of openTabs) await tabs[name].reload();
+      await tabs.absent.goto(`${service.base}/openings/${sale.opening}`);
+      await checkTabs(`reloaded after "${actions.join('", "')}"`);
       if (actions.includes("remove the visitors")) {
-        await looksWell(tabs.waiting, "removed");
+        await assertAccessible(tabs.waiting, "removed");
         await tabs.waiting.click("#why");
-        await tabs.waiting.locator("#story li", { hasText: `Reason: ${REASON}` }).waitFor();
+        await tabs.waiting.locator("#story li", { hasText: `Reason: ${REMOVAL_REASON}` }).waitFor();
       }
       if (!actions.includes("cancel the showing")) continue;
-      for (const name of ["waiting", "paying", "booked"]) await looksWell(tabs[name], `cancelled-${name}`);
+      for (const name of ["waiting", "paying", "booked"]) await assertAccessible(tabs[name], `cancelled-${name}`);
     }
     assert.deepEqual(context.faults, []);
   });

@@ -4,110 +4,111 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { test } from "node:test";
 import {
-  DESKTOP, PHONE, done, joinAndEnter, open, scene, startBrowserAndService, visitor, waitForState, withoutLongTimers,
+  DESKTOP, PHONE, closeContexts, disableLongTimers, joinAndEnter, newContext, openPage, startBrowserAndService,
+  waitForScene, waitForState,
 } from "../support/index.mjs";
 
 const { service, browser } = await startBrowserAndService();
 
-const at = (opening) => `${service.base}/openings/${opening}`;
+const openingUrl = (opening) => `${service.base}/openings/${opening}`;
 /** So many get in line before whoever comes next. */
-const crowd = async (opening, count) => {
+const fillQueue = async (opening, count) => {
   for (let i = 0; i < count; i += 1) {
-    const joined = await fetch(`${service.base}/v1/openings/${opening}/tickets/${randomBytes(32).toString("hex")}`, { method: "PUT" });
-    assert.equal(joined.status, 201);
+    const response = await fetch(`${service.base}/v1/openings/${opening}/tickets/${randomBytes(32).toString("hex")}`, { method: "PUT" });
+    assert.equal(response.status, 201);
   }
 };
 
 test("a reload shows the true position at once, however far the line has come", async () => {
   const opening = await service.schedule({ opensInS: 1, policy: { capacity: 10, enter_within_s: 600 } });
   await waitForState(service, opening, "", "open");
-  await crowd(opening, 30);
-  const context = await visitor(browser, DESKTOP);
-  const page = await open(context, at(opening));
+  await fillQueue(opening, 30);
+  const context = await newContext(browser, DESKTOP);
+  const page = await openPage(context, openingUrl(opening));
   await page.click("#main-action");
-  await scene(page, "waiting");
+  await waitForScene(page, "waiting");
   assert.equal(await page.textContent("#figure"), "20");
   await page.reload();
-  await scene(page, "waiting");
+  await waitForScene(page, "waiting");
   assert.equal(await page.textContent("#figure"), "20");
-  await done(context);
+  await closeContexts(context);
 });
 
 test("a double tap enters, and neither leaves nor picks another showing", async () => {
   const opening = await service.schedule({ opensInS: 1 });
   await waitForState(service, opening, "", "open");
-  const context = await visitor(browser, { ...PHONE, locale: "en-US" });
-  const page = await open(context, `${at(opening)}/`);
+  const context = await newContext(browser, { ...PHONE, locale: "en-US" });
+  const page = await openPage(context, `${openingUrl(opening)}/`);
   await page.click("#main-action");
-  await scene(page, "turn");
+  await waitForScene(page, "turn");
   await page.dblclick("#main-action");
-  await scene(page, "inside");
+  await waitForScene(page, "inside");
   assert.equal(await page.locator("#confirm-leave[open]").count(), 0);
   assert.notEqual(await page.evaluate(() => document.activeElement.id), "main-action", "Enter presses nothing more");
   await page.click("#main-action");
   await page.waitForSelector("#confirm-leave[open]");
   await page.keyboard.press("Enter");
-  await scene(page, "inside");
-  await done(context);
+  await waitForScene(page, "inside");
+  await closeContexts(context);
 });
 
 test("who was to load the seats later has them as soon as their turn comes", async () => {
   const opening = await service.schedule({ opensInS: 600 });
-  const context = await visitor(browser, DESKTOP);
+  const context = await newContext(browser, DESKTOP);
   // Its own moment is the last one: after twenty seconds.
   await context.addInitScript(() => { Math.random = () => 0.999; });
-  await withoutLongTimers(context, 15_000);
-  const page = await open(context, at(opening));
+  await disableLongTimers(context, 15_000);
+  const page = await openPage(context, openingUrl(opening));
   await page.click("#main-action");
-  await scene(page, "lobby");
+  await waitForScene(page, "lobby");
   await service.openNow(opening);
-  await scene(page, "turn");
+  await waitForScene(page, "turn");
   await page.click("#main-action");
   await page.waitForSelector('[data-seat="G7"][data-state="free"]');
-  await done(context);
+  await closeContexts(context);
 });
 
 test("over plain http, by a name of the network, people get in and hold seats as elsewhere", async () => {
   const opening = await service.schedule({ opensInS: 1 });
   await waitForState(service, opening, "", "open");
-  const context = await visitor(browser, DESKTOP);
-  const page = await open(context, at(opening).replace("127.0.0.1", "tickets.test"));
+  const context = await newContext(browser, DESKTOP);
+  const page = await openPage(context, openingUrl(opening).replace("127.0.0.1", "tickets.test"));
   assert.equal(await page.evaluate(() => isSecureContext), false);
   await joinAndEnter(page);
   await page.click('[data-seat="G7"][data-state="free"]');
   await page.click("#hold");
   await page.waitForSelector('[data-seat="G7"][data-state="mine"]', { state: "attached" });
-  await done(context);
+  await closeContexts(context);
 });
 
 test("a browser that cannot run the page's scripts says so", async () => {
   const opening = await service.schedule({ opensInS: 600 });
-  const context = await visitor(browser, PHONE);
+  const context = await newContext(browser, PHONE);
   await context.route(/\/web\/.*\.js$/, (route) => route.fulfill({ contentType: "text/javascript", body: "what no browser knows" }));
   const page = await context.newPage();
-  await page.goto(at(opening));
+  await page.goto(openingUrl(opening));
   await page.waitForSelector("#late", { state: "visible" });
   await context.unroute(/\/web\/.*\.js$/);
   await page.reload();
-  await scene(page, "before");
+  await waitForScene(page, "before");
   assert.equal(await page.locator("#late").count(), 0);
   context.faults.length = 0;
-  await done(context);
+  await closeContexts(context);
 });
 
 test("a phone shows a notification by a worker, which the page may start", async () => {
   const opening = await service.schedule({ opensInS: 600 });
-  const context = await visitor(browser, PHONE);
+  const context = await newContext(browser, PHONE);
   await context.grantPermissions(["notifications"]);
-  const page = await open(context, at(opening));
-  const shown = await page.evaluate(async () => {
+  const page = await openPage(context, openingUrl(opening));
+  const titles = await page.evaluate(async () => {
     const { Attention } = await import("/web/waiting-room/attention.js");
     await new Attention().askToNotify();
     const registration = await navigator.serviceWorker.getRegistration("/web/waiting-room/");
-    while (!registration.active) await new Promise((done) => setTimeout(done, 20));
+    while (!registration.active) await new Promise((resolve) => setTimeout(resolve, 20));
     await registration.showNotification("It is your turn!", { tag: "usher-turn" });
     return (await registration.getNotifications()).map(({ title }) => title);
   });
-  assert.deepEqual(shown, ["It is your turn!"]);
-  await done(context);
+  assert.deepEqual(titles, ["It is your turn!"]);
+  await closeContexts(context);
 });

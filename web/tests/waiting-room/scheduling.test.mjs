@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SimulatedCrowd, UNCACHEABLE } from "./simulated-crowd.mjs";
+import { SimulatedCrowd, UNCACHEABLE_KINDS } from "./simulated-crowd.mjs";
 
 /** Timers of the virtual clock are this late at most, twice over. */
 const ROUNDING_MS = 100;
 
 /** A crowd that has joined the lobby. */
-async function lobby(t, options) {
+async function crowdInLobby(t, options) {
   const crowd = new SimulatedCrowd({ size: 100_000, sample: 200, ...options });
   t.after(() => crowd.stop());
   await crowd.run(61);
@@ -16,50 +16,50 @@ async function lobby(t, options) {
 }
 
 /** The same, once everyone has their number. */
-async function queue(t, options) {
-  const crowd = await lobby(t, options);
-  crowd.change({ state: "open" });
+async function crowdInQueue(t, options) {
+  const crowd = await crowdInLobby(t, options);
+  crowd.updateOpening({ state: "open" });
   await crowd.run(120);
-  assert.ok(crowd.pages.every((page) => page.numberAt < Infinity));
+  assert.ok(crowd.pages.every((page) => page.numberKnownAt < Infinity));
   return crowd;
 }
 
-async function assertAllLearnOfTheirTurn(crowd, since) {
+async function assertAllLearnOfTheirTurn(crowd, admittedAt) {
   await crowd.run(crowd.pollWithinMs / 1_000 + 1);
-  const slowestMs = Math.max(...crowd.pages.map((page) => page.turnAt)) - since;
+  const slowestMs = Math.max(...crowd.pages.map((page) => page.admissionKnownAt)) - admittedAt;
   assert.ok(slowestMs <= crowd.pollWithinMs + ROUNDING_MS, `the last page took ${slowestMs} ms`);
 }
 
-const admitAll = (crowd) => crowd.change({ state: "open", servingNumber: crowd.size });
+const admitAll = (crowd) => crowd.updateOpening({ state: "open", servingNumber: crowd.size });
 
 // The limits for an `enter_within_s` of 20 and 120.
 for (const pollWithinMs of [3_333, 50_000]) {
   test(`when the whole queue is admitted at once, every page knows within ${pollWithinMs} ms`, async (t) => {
-    const crowd = await queue(t, { pollWithinMs, listening: 0.2 });
+    const crowd = await crowdInQueue(t, { pollWithinMs, streamingShare: 0.2 });
     await assertAllLearnOfTheirTurn(crowd, admitAll(crowd));
   });
 }
 
 test("a page that has postponed fetching its number still learns of its turn in time", async (t) => {
-  const crowd = await lobby(t, { pollWithinMs: 3_333 });
-  crowd.change({ state: "open" });
+  const crowd = await crowdInLobby(t, { pollWithinMs: 3_333 });
+  crowd.updateOpening({ state: "open" });
   await crowd.run(5);
-  const middle = crowd.pages[100];
-  assert.equal(middle.numberAt, Infinity);
-  const since = crowd.change({ servingNumber: middle.number });
+  const middlePage = crowd.pages[100];
+  assert.equal(middlePage.numberKnownAt, Infinity);
+  const admittedAt = crowd.updateOpening({ servingNumber: middlePage.number });
   await crowd.run(4);
-  assert.ok(middle.turnAt - since <= 3_333 + ROUNDING_MS);
-  assert.equal(crowd.pages.at(-1).numberAt, Infinity, "the back keeps waiting");
+  assert.ok(middlePage.admissionKnownAt - admittedAt <= 3_333 + ROUNDING_MS);
+  assert.equal(crowd.pages.at(-1).numberKnownAt, Infinity, "the back keeps waiting");
 });
 
 test("a page whose event stream has stalled learns of its turn in time", async (t) => {
-  const crowd = await queue(t, { pollWithinMs: 20_000, listening: 1 });
+  const crowd = await crowdInQueue(t, { pollWithinMs: 20_000, streamingShare: 1 });
   crowd.servingNumber = crowd.size;
   await assertAllLearnOfTheirTurn(crowd, Date.now());
 });
 
 test("a visitor whom the serving number has passed learns of a later turn in time", async (t) => {
-  const crowd = await queue(t, {});
+  const crowd = await crowdInQueue(t, {});
   for (const page of crowd.pages) page.isSkipped = true;
   admitAll(crowd);
   await crowd.run(60);
@@ -68,7 +68,7 @@ test("a visitor whom the serving number has passed learns of a later turn in tim
 });
 
 test("backoff during an outage does not delay a turn after it", async (t) => {
-  const crowd = await queue(t, { pollWithinMs: 3_333 });
+  const crowd = await crowdInQueue(t, { pollWithinMs: 3_333 });
   crowd.isDown = true;
   await crowd.run(120);
   crowd.isDown = false;
@@ -76,43 +76,43 @@ test("backoff during an outage does not delay a turn after it", async (t) => {
 });
 
 test("a page that cannot fetch the draw tries again, and then gets its number", async (t) => {
-  const crowd = await lobby(t, { size: 200, listening: 1 });
+  const crowd = await crowdInLobby(t, { size: 200, streamingShare: 1 });
   crowd.isDown = true;
-  crowd.change({ state: "open" });
+  crowd.updateOpening({ state: "open" });
   await crowd.run(1);
   crowd.isDown = false;
   await crowd.run(7);
-  assert.ok(crowd.pages.every((page) => page.numberAt < Infinity));
+  assert.ok(crowd.pages.every((page) => page.numberKnownAt < Infinity));
 });
 
 test("after a draw, the front fetches its number at once, and the back shows a close estimate meanwhile", async (t) => {
-  const crowd = await lobby(t, { sample: 500, listening: 1 });
-  const drawnAt = crowd.change({ state: "open" });
+  const crowd = await crowdInLobby(t, { sample: 500, streamingShare: 1 });
+  const drawnAt = crowd.updateOpening({ state: "open" });
   await crowd.run(1);
-  const [front, back] = [crowd.pages.filter(({ number }) => number <= 2_000), crowd.pages.filter(({ number }) => number > 10_000)];
-  assert.ok(front.length > 0 && back.length > 0);
-  for (const { numberAt, place } of front) assert.deepEqual([numberAt, place.estimatedNumber], [drawnAt, null]);
-  for (const { numberAt, number, place } of back) {
-    assert.equal(numberAt, Infinity);
+  const [frontPages, backPages] = [crowd.pages.filter(({ number }) => number <= 2_000), crowd.pages.filter(({ number }) => number > 10_000)];
+  assert.ok(frontPages.length > 0 && backPages.length > 0);
+  for (const { numberKnownAt, place } of frontPages) assert.deepEqual([numberKnownAt, place.estimatedNumber], [drawnAt, null]);
+  for (const { numberKnownAt, number, place } of backPages) {
+    assert.equal(numberKnownAt, Infinity);
     assert.ok(Math.abs(place.estimatedNumber - number) < 1_500, `${place.estimatedNumber} for ${number}`);
   }
 });
 
 test("a visitor who signed in after the lobby closed does not rely on an estimate", async (t) => {
-  const crowd = await lobby(t, { listening: 1 });
-  const last = Object.assign(crowd.pages.at(-1), { wasSignedIn: true });
-  const drawnAt = crowd.change({ state: "open" });
+  const crowd = await crowdInLobby(t, { streamingShare: 1 });
+  const lastPage = Object.assign(crowd.pages.at(-1), { wasSignedIn: true });
+  const drawnAt = crowd.updateOpening({ state: "open" });
   await crowd.run(1);
-  assert.equal(last.numberAt, drawnAt);
+  assert.equal(lastPage.numberKnownAt, drawnAt);
 });
 
 test("neither the draw of a million nor a pause causes more than 20,000 uncacheable requests a second", async (t) => {
-  const crowd = await lobby(t, { size: 1_000_000, sample: 1_000, listening: 0.2 });
-  const drawnAt = crowd.change({ state: "open" });
+  const crowd = await crowdInLobby(t, { size: 1_000_000, sample: 1_000, streamingShare: 0.2 });
+  const drawnAt = crowd.updateOpening({ state: "open" });
   await crowd.run(660);
   for (const kind of ["proof", "receipt"]) assert.equal(crowd.requests.filter((request) => request.kind === kind).length, 1_000, kind);
-  crowd.change({ state: "paused" });
+  crowd.updateOpening({ state: "paused" });
   await crowd.run(60);
-  const peak = Math.max(...crowd.rates(UNCACHEABLE, drawnAt, 30));
+  const peak = Math.max(...crowd.rates(UNCACHEABLE_KINDS, drawnAt, 30));
   assert.ok(peak <= 20_000, `${peak} a second`);
 });

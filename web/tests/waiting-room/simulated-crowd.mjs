@@ -12,12 +12,12 @@ import { Place } from "../../waiting-room/place.js";
 import { ReceiptKeeper } from "../../waiting-room/receipt.js";
 
 const TICK_MS = 50;
-export const UNCACHEABLE = ["heartbeat", "ticket", "proof", "receipt"];
+export const UNCACHEABLE_KINDS = ["heartbeat", "ticket", "proof", "receipt"];
 
 /** The server's intervals under the default policy. benches/requests.mjs compares them with a real usher's. */
 export const intervals = {
-  /** query/src/status/polling.rs @param {number} crowd */
-  statusMs: (crowd, withinMs = 50_000) => Math.min(2_000 + Math.floor(crowd / 10), withinMs * 0.8),
+  /** query/src/status/polling.rs @param {number} queueSize */
+  statusMs: (queueSize, withinMs = 50_000) => Math.min(2_000 + Math.floor(queueSize / 10), withinMs * 0.8),
   /** query/src/queue/tickets.rs @param {number} ahead */
   ticketMs: (ahead) => Math.min(2_000 + 20 * ahead, 300_000),
   /** command/src/presence/pace.rs, which takes up to an eighth off. @param {number} ahead */
@@ -25,19 +25,19 @@ export const intervals = {
 };
 
 const sha256 = (/** @type {string} */ hex) => createHash("sha256").update(hex, "hex").digest("hex");
-const settle = () => new Promise((resume) => setImmediate(resume));
+const flushMicrotasks = () => new Promise((resolve) => setImmediate(resolve));
 
 /** Replaces the globals that the page's scheduling uses, until `restore`. */
 class VirtualClock {
   now = 0;
   /** @type {Map<number, {run: (() => void) | null}[]>} */
   #timers = new Map();
-  #real = Object.getOwnPropertyDescriptors(globalThis);
+  #realGlobals = Object.getOwnPropertyDescriptors(globalThis);
   #realNow = Date.now;
-  #globals = {
+  #fakeGlobals = {
     setTimeout: (/** @type {() => void} */ run, ms = 0) => {
-      const [at, timer] = [this.now + Math.max(Math.ceil(ms / TICK_MS), 1) * TICK_MS, { run }];
-      if (!this.#timers.get(at)?.push(timer)) this.#timers.set(at, [timer]);
+      const [dueAt, timer] = [this.now + Math.max(Math.ceil(ms / TICK_MS), 1) * TICK_MS, { run }];
+      if (!this.#timers.get(dueAt)?.push(timer)) this.#timers.set(dueAt, [timer]);
       return timer;
     },
     clearTimeout: (/** @type {{run: null} | 0} */ timer) => timer && (timer.run = null),
@@ -49,21 +49,21 @@ class VirtualClock {
   };
 
   constructor() {
-    for (const [name, value] of Object.entries(this.#globals)) Object.defineProperty(globalThis, name, { value, configurable: true });
+    for (const [name, value] of Object.entries(this.#fakeGlobals)) Object.defineProperty(globalThis, name, { value, configurable: true });
     Date.now = () => this.now;
   }
 
   async tick() {
-    await settle();
+    await flushMicrotasks();
     this.now += TICK_MS;
     for (const timer of this.#timers.get(this.now) ?? []) timer.run?.();
     this.#timers.delete(this.now);
-    await settle();
+    await flushMicrotasks();
   }
 
   restore() {
-    for (const name of Object.keys(this.#globals)) {
-      if (name in this.#real) Object.defineProperty(globalThis, name, this.#real[name]);
+    for (const name of Object.keys(this.#fakeGlobals)) {
+      if (name in this.#realGlobals) Object.defineProperty(globalThis, name, this.#realGlobals[name]);
       else Reflect.deleteProperty(globalThis, name);
     }
     Date.now = this.#realNow;
@@ -73,40 +73,40 @@ class VirtualClock {
 /** One open page, wired as in waiting-room.js. */
 class SimulatedPage {
   /** When the page first knew its number, and that it was admitted. */
-  numberAt = Infinity;
-  turnAt = Infinity;
+  numberKnownAt = Infinity;
+  admissionKnownAt = Infinity;
   /** Whether the serving number passed this visitor without admitting them. */
   isSkipped = false;
   wasSignedIn = false;
 
-  /** @param {SimulatedCrowd} crowd @param {string} ticket @param {number} number @param {boolean} listens */
-  constructor(crowd, ticket, number, listens) {
+  /** @param {SimulatedCrowd} crowd @param {string} ticket @param {number} number @param {boolean} hasStream */
+  constructor(crowd, ticket, number, hasStream) {
     this.crowd = crowd;
     this.ticket = ticket;
     this.number = number;
-    this.listens = listens;
+    this.hasStream = hasStream;
     /** @type {any} */
-    const session = this.#session();
+    const session = this.#createSession();
     const [drawCheck, receipts, onTrouble] = [new DrawCheck(session, () => {}), new ReceiptKeeper(session), () => {}];
     /** @type {unknown} */
     let status = null;
     const onTicket = () => {
-      const known = /** @type {any} */ (place.ticket);
-      if (known.number) this.numberAt = Math.min(this.numberAt, Date.now());
-      if (known.state === "admitted") this.turnAt = Math.min(this.turnAt, Date.now());
-      if (status) drawCheck.follow(status, known, place.draw);
-      receipts.follow(known);
+      const current = /** @type {any} */ (place.ticket);
+      if (current.number) this.numberKnownAt = Math.min(this.numberKnownAt, Date.now());
+      if (current.state === "admitted") this.admissionKnownAt = Math.min(this.admissionKnownAt, Date.now());
+      if (status) drawCheck.follow(status, current, place.draw);
+      receipts.follow(current);
     };
     /** @type {Place} */
     const place = new Place(session, { onTicket, onTrouble });
     this.place = place;
-    this.onStatus = (/** @type {unknown} */ newest) => {
-      status = newest;
+    this.onStatus = (/** @type {unknown} */ latest) => {
+      status = latest;
       place.follow(status);
       drawCheck.follow(status, place.ticket, place.draw);
     };
     const feed = new Feed(session, { onStatus: this.onStatus, onTrouble, onBeat: () => {} });
-    Object.defineProperty(feed, "live", { value: listens });
+    Object.defineProperty(feed, "live", { value: hasStream });
     this.join = () => {
       place.told({ ticket, state: "lobby", number: null });
       feed.start();
@@ -115,7 +115,7 @@ class SimulatedPage {
     };
   }
 
-  #document() {
+  #ticketResponse() {
     const { crowd, ticket, number } = this;
     if (crowd.state === "scheduled") return { ticket, state: "lobby", number: null, ahead: null, poll_after_ms: 10_000 };
     const isPassed = number <= crowd.servingNumber;
@@ -124,12 +124,12 @@ class SimulatedPage {
     return { ticket, state: "waiting", number, ahead, poll_after_ms: intervals.ticketMs(ahead) };
   }
 
-  #session() {
+  #createSession() {
     const { crowd } = this;
     const wasSignedIn = () => this.wasSignedIn;
     const stored = new Map();
-    const random = Math.random();
-    const route = (/** @type {string} */ kind, /** @type {() => unknown} */ respond) => async () => {
+    const jitterFraction = Math.random();
+    const mockEndpoint = (/** @type {string} */ kind, /** @type {() => unknown} */ respond) => async () => {
       crowd.requests.push({ kind, at: Date.now() });
       if (crowd.isDown) throw new Problem(503);
       return respond();
@@ -140,19 +140,19 @@ class SimulatedPage {
       now: () => Date.now(),
       remember: (/** @type {string} */ name, /** @type {unknown} */ value) => stored.set(name, value),
       recall: (/** @type {string} */ name) => stored.get(name) ?? null,
-      status: route("status", () => ({ status: crowd.status(), madeAt: Date.now() })),
-      request: route("seats", () => null),
-      draw: route("draw", () => (crowd.state === "scheduled" ? { ...crowd.draw, seed: null, order_root: null } : crowd.draw)),
-      ticketNow: route("ticket", () => this.#document()),
-      heartbeat: route("heartbeat", () => {
-        const { state, ahead } = this.#document();
+      status: mockEndpoint("status", () => ({ status: crowd.status(), madeAt: Date.now() })),
+      request: mockEndpoint("seats", () => null),
+      draw: mockEndpoint("draw", () => (crowd.state === "scheduled" ? { ...crowd.draw, seed: null, order_root: null } : crowd.draw)),
+      ticketNow: mockEndpoint("ticket", () => this.#ticketResponse()),
+      heartbeat: mockEndpoint("heartbeat", () => {
+        const { state, ahead } = this.#ticketResponse();
         const intervalS = intervals.heartbeatS(ahead ?? crowd.size);
-        return { state, next_in_s: intervalS - Math.floor(random * (Math.floor(intervalS / 8) + 1)) };
+        return { state, next_in_s: intervalS - Math.floor(jitterFraction * (Math.floor(intervalS / 8) + 1)) };
       }),
       // Neither is valid, which does not change the requests.
-      proof: route("proof", () => ({ ticket: this.ticket, cohort: null, order: { index: -1 } })),
-      receipt: route("receipt", () => ({ receipt: "e30.e30.e30" })),
-      receiptKeys: route("keys", () => ({ keys: [] })),
+      proof: mockEndpoint("proof", () => ({ ticket: this.ticket, cohort: null, order: { index: -1 } })),
+      receipt: mockEndpoint("receipt", () => ({ receipt: "e30.e30.e30" })),
+      receiptKeys: mockEndpoint("keys", () => ({ keys: [] })),
     };
   }
 }
@@ -168,10 +168,10 @@ export class SimulatedCrowd {
 
   /**
    * A lobby of `size` visitors. `sample` of them are simulated, and join during the next `joinS` seconds.
-   * @param {{size: number, sample: number, listening?: number, pollWithinMs?: number, joinS?: number}} options
+   * @param {{size: number, sample: number, streamingShare?: number, pollWithinMs?: number, joinS?: number}} options
    *   `listening` is the share that has an event stream.
    */
-  constructor({ size, sample, listening = 0, pollWithinMs = 50_000, joinS = 60 }) {
+  constructor({ size, sample, streamingShare = 0, pollWithinMs = 50_000, joinS = 60 }) {
     this.size = size;
     this.pollWithinMs = pollWithinMs;
     this.weight = size / sample;
@@ -179,14 +179,14 @@ export class SimulatedCrowd {
     this.draw = { seed, seed_commitment: sha256(seed), cohort_root: root, order_root: root, beacon: { round: 1, randomness }, count: size };
     // The real draw, of the whole lobby: the pages' estimates have their real error.
     const ticketOf = (/** @type {number} */ index) => index.toString(16).padStart(64, "0");
-    const prefix = createHash("sha256").update(seed + root + randomness, "hex");
-    const keys = Float64Array.from({ length: size }, (_, index) => prefix.copy().update(ticketOf(index), "hex").digest().readUIntBE(0, 6));
-    const sampled = new Map(Array.from(keys.subarray(0, sample), (key, index) => [key, index]));
+    const hashPrefix = createHash("sha256").update(seed + root + randomness, "hex");
+    const sortKeys = Float64Array.from({ length: size }, (_, index) => hashPrefix.copy().update(ticketOf(index), "hex").digest().readUIntBE(0, 6));
+    const sampleIndexByKey = new Map(Array.from(sortKeys.subarray(0, sample), (key, index) => [key, index]));
     /** In drawn order. @type {SimulatedPage[]} */
     this.pages = [];
-    keys.sort().forEach((key, rank) => {
-      const index = sampled.get(key);
-      if (index !== undefined) this.pages.push(new SimulatedPage(this, ticketOf(index), rank + 1, index < listening * sample));
+    sortKeys.sort().forEach((key, rank) => {
+      const index = sampleIndexByKey.get(key);
+      if (index !== undefined) this.pages.push(new SimulatedPage(this, ticketOf(index), rank + 1, index < streamingShare * sample));
     });
     for (const page of this.pages) setTimeout(page.join, Math.random() * joinS * 1_000);
   }
@@ -200,9 +200,9 @@ export class SimulatedCrowd {
 
   /** Changes the opening and notifies the listeners. Returns the time.
    * @param {{state?: string, servingNumber?: number}} change */
-  change(change) {
+  updateOpening(change) {
     Object.assign(this, change);
-    for (const page of this.pages) if (page.listens && page.place.ticket) page.onStatus(this.status());
+    for (const page of this.pages) if (page.hasStream && page.place.ticket) page.onStatus(this.status());
     return Date.now();
   }
 
@@ -215,8 +215,8 @@ export class SimulatedCrowd {
    * @param {string[]} kinds @param {number} since @param {number} windowS */
   rates(kinds, since, windowS) {
     const rates = Array.from({ length: Math.floor((Date.now() - since) / 1_000 / windowS) }, () => 0);
-    for (const { kind, at } of this.requests) {
-      const window = Math.floor((at - since) / 1_000 / windowS);
+    for (const { kind, at: requestedAt } of this.requests) {
+      const window = Math.floor((requestedAt - since) / 1_000 / windowS);
       if (window in rates && kinds.includes(kind)) rates[window] += this.weight / windowS;
     }
     return rates;
