@@ -3,9 +3,9 @@
 import { list } from "../shared/words.js";
 
 /** What a screen reader says of a seat: its floor, its row, its number. */
-export function seatName(words, zone, { row, number, called }) {
-  if (!row.label && !called) return words.seat(zone, row.name, number);
-  return [rowName(words, zone, row), called ?? words.seat("", "", number)].join(", ");
+export function seatName(words, zone, { row, number, called: customLabel }) {
+  if (!row.label && !customLabel) return words.seat(zone, row.name, number);
+  return [rowName(words, zone, row), customLabel ?? words.seat("", "", number)].join(", ");
 }
 
 /**
@@ -17,8 +17,8 @@ export function seatName(words, zone, { row, number, called }) {
 export function seatList(language, seats) {
   if (language !== "ko") return list(language, seats.map(({ label }) => label));
   const groups = new Map();
-  for (const { id, label, row, number, called } of seats) {
-    const isPlain = row.name && !row.label && !called && number !== id;
+  for (const { id, label, row, number, called: customLabel } of seats) {
+    const isPlain = row.name && !row.label && !customLabel && number !== id;
     const zone = row.zone && label.startsWith(`${row.zone} `) ? `${row.zone} ` : "";
     const name = isPlain ? `${zone}${row.name.replace(/열$/, "")}열` : label;
     groups.set(name, isPlain ? [...(groups.get(name) ?? []), number] : []);

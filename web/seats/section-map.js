@@ -109,7 +109,7 @@ export class SectionMap {
    * Says what is left of some sections.
    * @param {{words: any, tag: string, only: number | null, isFree: (seat: any) => boolean, changed?: Set<any>}} state
    */
-  render({ words, tag, only, isFree, changed }) {
+  render({ words, tag, only: categoryFilter, isFree, changed }) {
     this.svg.setAttribute("aria-label", words.sections);
     for (const entry of this.sections) {
       const { section, button, label } = entry;
@@ -117,7 +117,7 @@ export class SectionMap {
       const free = section.seats.filter(isFree).length;
       const cost = this.hall.categories[section.category].price;
       const availabilityClass = free === 0 ? "none" : AVAILABILITY_CLASSES[Math.min(Math.floor((free / section.seats.length) * 4), 2)];
-      const isFilteredOut = only !== null && only !== section.category;
+      const isFilteredOut = categoryFilter !== null && categoryFilter !== section.category;
       button.setAttribute("class", `section ${availabilityClass}${isFilteredOut ? " other" : ""}`);
       button.setAttribute("tabindex", free > 0 ? "0" : "-1");
       button.setAttribute("aria-disabled", String(free === 0));

@@ -48,7 +48,7 @@ export class SeatPreferences {
   /**
    * @param {{words: any, tag: string, hall: any, left: number[], most: number}} state
    */
-  render({ words, tag, hall, left, most }) {
+  render({ words, tag, hall, left: seatsLeft, most: maxSeats }) {
     const { seats, count } = this.#stored;
     const preferred = this.of(hall) ? seats : "";
     const namedCategories = hall.used.filter((/** @type {number} */ categoryIndex) => hall.categories[categoryIndex].name);
@@ -58,8 +58,8 @@ export class SeatPreferences {
       "label", {}, element("input", { type: "radio", name: "wish", value }),
       mark, element("span", {}, name, price ? element("small", { textContent: price }) : null), element("b", { textContent: availability }),
     );
-    const availability = (/** @type {number} */ categoryIndex) => (left[categoryIndex] > 0 ? words.left(number(tag, left[categoryIndex])) : words.soldOut);
-    renderIfChanged(document.getElementById("wish-seats"), [tag, hall.name, hall.categories, left], () => [
+    const availability = (/** @type {number} */ categoryIndex) => (seatsLeft[categoryIndex] > 0 ? words.left(number(tag, seatsLeft[categoryIndex])) : words.soldOut);
+    renderIfChanged(document.getElementById("wish-seats"), [tag, hall.name, hall.categories, seatsLeft], () => [
       element("legend", { class: "unseen", textContent: words.wishTitle }),
       radioOption("", null, words.wishNone, "", ""),
       radioOption(ANY_CATEGORY, null, words.wishBest, "", ""),
@@ -69,15 +69,15 @@ export class SeatPreferences {
       }),
     ]);
     const people = document.getElementById("wish-people");
-    if (people) people.hidden = preferred === "" || most < 2;
-    renderIfChanged(people, [tag, most], () => [
+    if (people) people.hidden = preferred === "" || maxSeats < 2;
+    renderIfChanged(people, [tag, maxSeats], () => [
       element("legend", { textContent: words.wishPeople }),
-      ...Array.from({ length: Math.min(most, MAX_PARTY_SIZE) }, (_, i) => element(
+      ...Array.from({ length: Math.min(maxSeats, MAX_PARTY_SIZE) }, (_, i) => element(
         "label", {}, element("input", { type: "radio", name: "people", value: String(i + 1) }), element("span", { textContent: String(i + 1) }),
       )),
     ]);
     // Not made anew for it: whoever chooses keeps what they point at.
-    const chosen = { wish: preferred, people: String(Math.min(count, most)) };
+    const chosen = { wish: preferred, people: String(Math.min(count, maxSeats)) };
     for (const [name, value] of Object.entries(chosen)) {
       const input = [.../** @type {NodeListOf<HTMLInputElement>} */ (this.form.querySelectorAll(`[name=${name}]`))].find((candidate) => candidate.value === value);
       if (input) input.checked = true;

@@ -24,11 +24,11 @@ export class HallView {
 
   /** `view` is the seat window's; `own` whose seats are shown alone, if any. Says
    * whether the hall shows the screen's figure itself. */
-  render({ shown, view, own, tag, words }) {
+  render({ shown: scene, view, own: ownPurchase, tag, words }) {
     const { auditorium, auditorium: { hall } } = this;
-    const showsOwnSeats = view === "mine" || shown.name === "done";
-    const ownHall = showsOwnSeats && own ? auditorium.knownHall(own.showing) : null;
-    const isVisible = view === "map" || (showsOwnSeats ? Boolean(ownHall) : Boolean(hall) && !SCENES_WITHOUT_HALL.includes(shown.name));
+    const showsOwnSeats = view === "mine" || scene.name === "done";
+    const ownHall = showsOwnSeats && ownPurchase ? auditorium.knownHall(ownPurchase.showing) : null;
+    const isVisible = view === "map" || (showsOwnSeats ? Boolean(ownHall) : Boolean(hall) && !SCENES_WITHOUT_HALL.includes(scene.name));
     $("hall").hidden = !isVisible;
     $("hall").classList.toggle("own", Boolean(ownHall));
     const isOff = !showsOwnSeats && auditorium.isOff;
@@ -36,17 +36,17 @@ export class HallView {
     this.#renderShowing({ tag, words, hidden: showsOwnSeats || !isVisible });
     if (!isVisible || view === "map" || isOff) return false;
     if (ownHall) {
-      const seats = ownHall.seatsOf(own.seats);
+      const seats = ownHall.seatsOf(ownPurchase.seats);
       this.lights.own(ownHall, seats);
-      this.#caption(this.#title(own.showing, tag), seatList(tag, seats));
+      this.#caption(this.#title(ownPurchase.showing, tag), seatList(tag, seats));
       return false;
     }
-    if (shown.counts > 0) {
-      const { figure, text } = countdown(tag, shown.counts);
-      this.#caption([shown.unit, text].filter(Boolean).join(" "), shown.aside);
+    if (scene.counts > 0) {
+      const { figure, text } = countdown(tag, scene.counts);
+      this.#caption([scene.unit, text].filter(Boolean).join(" "), scene.aside);
       if (this.lights.figure(hall, figure)) return true;
-    } else if (shown.number && this.lights.gather(hall, String(shown.number))) {
-      this.#caption(shown.unit, "");
+    } else if (scene.number && this.lights.gather(hall, String(scene.number))) {
+      this.#caption(scene.unit, "");
       return true;
     } else {
       this.#caption("", auditorium.free > 0 ? words.left(number(tag, auditorium.free)) : words.soldOut);

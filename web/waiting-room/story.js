@@ -60,7 +60,7 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
   // A slow payment's deadline can be days away.
   const deadline = (/** @type {number} */ until, /** @type {number} */ at) => `${day.format(until) === day.format(at) ? "" : `${day.format(until)} `}${time.format(until)}`;
   const formatNumber = (/** @type {number | undefined} */ value) => number(language, value ?? 0);
-  const told = history.events.flatMap((entry) => {
+  const sentences = history.events.flatMap((entry) => {
     const text = words.events[entry.event]?.({
       number: entry.number === undefined ? null : formatNumber(entry.number),
       of: formatNumber(history.drawn ?? 0),
@@ -76,7 +76,7 @@ export function describeHistory(history, language, words, timeZone, seatNames = 
   const last = history.events.findLast(({ event }) => event in STATE_AFTER_EVENT)?.event ?? "";
   const isWaiting = history.number !== null && STATE_AFTER_EVENT[last] === "waits" && history.number > history.serving_number;
   const end = isWaiting ? words.notYet(formatNumber(history.serving_number), formatNumber(history.number ?? 0)) : null;
-  return { told, end };
+  return { told: sentences, end };
 }
 
 /** Whether somebody waits after this.
@@ -141,12 +141,12 @@ export class HistoryDialog {
       const showings = new Set(history.events.flatMap(({ seats = [] }) => seats.map(({ showing }) => showing)));
       const halls = new Map(await Promise.all([...showings].map(async (showing) => /** @type {const} */ ([showing, await this.hallOf(showing)]))));
       const seatNames = (/** @type {string} */ showing, /** @type {string[]} */ seats) => seatList(this.#language, halls.get(showing)?.seatsOf(seats) ?? []);
-      const { told, end: closingText } = describeHistory(history, this.#language, words, undefined, seatNames);
-      list.replaceChildren(...told.map(({ at, says, record }) => {
+      const { told: sentences, end: closingText } = describeHistory(history, this.#language, words, undefined, seatNames);
+      list.replaceChildren(...sentences.map(({ at, says: text, record }) => {
         const [item, time] = [document.createElement("li"), document.createElement("time")];
         time.textContent = at;
         item.title = record;
-        item.append(time, ` ${says}`);
+        item.append(time, ` ${text}`);
         return item;
       }));
       end.textContent = closingText ?? "";

@@ -43,7 +43,7 @@ function refundLine({ status }, { ticket }, places) {
 }
 
 /** @param {Shell} shell */
-const delaysReturns = ({ watch, status }) => Boolean(watch.policy?.return_within_s) && status.state !== "closed";
+const delaysReturns = ({ watch: monitor, status }) => Boolean(monitor.policy?.return_within_s) && status.state !== "closed";
 
 /** What follows if these seats are cancelled. @param {Shell} shell @param {Booking} booking @param {Booking["places"]} places @param {boolean} willBlock */
 function consequences(shell, booking, places, willBlock) {

@@ -52,10 +52,10 @@ function viewLagList(shell) {
 }
 
 /** @param {Shell} shell */
-function salesTable({ showings, watch }) {
+function salesTable({ showings, watch: monitor }) {
   const headers = localize(["Showing", "Category", "Free", "Held", "Sold", "Revenue", "Booked by staff"],
     ["회차", "등급", "잔여", "선택 중", "판매", "매출", "직원 예매"]);
-  const categoriesByShowing = new Map(watch.sales?.showings.map(({ showing, categories }) => [showing, categories]));
+  const categoriesByShowing = new Map(monitor.sales?.showings.map(({ showing, categories }) => [showing, categories]));
   return table(localize("Sales", "판매"), headers, showings.flatMap((showing) => (categoriesByShowing.get(showing.showing) ?? []).map((categorySales) => [
     `${showingName(showing)}, ${formatDateTime(showing.starts_at, showing.time_zone)}`, categorySales.category, number(categorySales.free), number(categorySales.held),
     number(categorySales.sold), formatTotals(categorySales.revenue), [number(categorySales.house_booked), formatTotals(categorySales.house_value)].filter(Boolean).join(" · "),
@@ -64,15 +64,15 @@ function salesTable({ showings, watch }) {
 
 /** @param {Shell} shell */
 export function detailedFigures(shell) {
-  const { status, watch: { flowing } } = shell;
+  const { status, watch: { flowing: flowDocument } } = shell;
   return [
     panel("counts", localize("Now", "현재"), countList([
       [localize("In the lobby", "대기실"), status.lobby], [localize("Waiting", "대기"), status.waiting], [localize("Away", "자리 비움"), status.away],
       [localize("May enter", "입장 가능"), status.admitted], [localize("Inside", "입장 중"), status.inside],
     ])),
     panel("totals", localize("Since it was published", "누적"), countList([
-      [localize("Joined", "대기열 진입"), flowing?.joined], [localize("Admissions", "입장 차례"), flowing?.admitted],
-      [localize("Entered", "입장"), flowing?.entered], [localize("Missed their turn", "차례 놓침"), flowing?.missed],
+      [localize("Joined", "대기열 진입"), flowDocument?.joined], [localize("Admissions", "입장 차례"), flowDocument?.admitted],
+      [localize("Entered", "입장"), flowDocument?.entered], [localize("Missed their turn", "차례 놓침"), flowDocument?.missed],
       [localize("Booked and done", "예매 완료"), status.done], [localize("Left", "이탈"), status.left],
       [localize("Out without a booking", "예매 없이 종료"), status.spent],
     ])),

@@ -19,14 +19,14 @@ const alarmText = (/** @type {boolean} */ isRed, /** @type {string} */ text) => 
 
 /** From the line to the money, with what flows between. @param {Shell} shell @param {Total} total */
 function salesPipeline(shell, { free, held, booked, bookings, revenue, house_booked: byStaff }) {
-  const { status, watch } = shell;
+  const { status, watch: monitor } = shell;
   const alarm = activeAlarm(shell)?.name;
   /** @param {string} name @param {string} term @param {string} value @param {import("../widgets/markup.js").Child} [detail] */
   const stage = (name, term, value, detail) => html("li", {}, html("span", {}, term), " ",
     html("b", { "data-figure": name, class: name === "line" && alarm === "sold-out" && "alarm" }, value), " ", html("small", {}, detail));
   const rateItem = (/** @type {string | false} */ text, isRed = false) => html("li", { class: isRed ? "flow alarm" : "flow" }, html("small", {}, text));
   const outOf = (/** @type {number} */ total) => `${localize("of", "/")} ${number(total)}`;
-  const [admittedPerMinute, seatsPerBooking, soldPerMinute] = [watch.flow.points.at(-1)?.out ?? 0, booked / bookings, watch.pace.perMinute].map(formatRounded);
+  const [admittedPerMinute, seatsPerBooking, soldPerMinute] = [monitor.flow.points.at(-1)?.out ?? 0, booked / bookings, monitor.pace.perMinute].map(formatRounded);
   const capacityText = outOf(status.rate.capacity);
   const queue = [
     stage("line", localize("In line", "대기"), number(status.lobby + status.waiting)),
@@ -39,7 +39,7 @@ function salesPipeline(shell, { free, held, booked, bookings, revenue, house_boo
     ...queue,
     rateItem(bookings > 0 && localize(`${seatsPerBooking} a booking`, `건당 ${seatsPerBooking}석`)),
     stage("held", localize("Held", "선택·결제 중"), number(held)),
-    rateItem(watch.pace.perMinute > 0 && localize(`${soldPerMinute} a minute`, `분당 ${soldPerMinute}석`)),
+    rateItem(monitor.pace.perMinute > 0 && localize(`${soldPerMinute} a minute`, `분당 ${soldPerMinute}석`)),
     stage("booked", localize("Sold", "판매"), number(booked), outOf(free + held + booked)),
     rateItem(false),
     stage("revenue", byStaff > 0 ? localize("Revenue, without staff's bookings", "매출 (직원 예매 제외)")
@@ -78,14 +78,14 @@ function health(shell) {
 
 /** @param {Shell} shell @param {Total} total */
 function charts(shell, { free, held, booked }) {
-  const { status, watch: { line, sold, pace: { goneAt } } } = shell;
+  const { status, watch: { line: queueSeries, sold, pace: { goneAt: soldOutAt } } } = shell;
   const [now, totalSeats] = [shell.now(), free + held + booked];
   const soldSeries = [[sold[0]?.[0] ?? Math.min(Date.parse(status.opens_at), now), 0], ...sold.filter(([at]) => at < now), [now, booked]];
-  const [queueSince, soldSince] = [line[0]?.[0] ?? now, soldSeries[0][0]].map((at) => formatShortTime(at, shell.zone));
+  const [queueSince, soldSince] = [queueSeries[0]?.[0] ?? now, soldSeries[0][0]].map((at) => formatShortTime(at, shell.zone));
   const names = localize([`People in line, since ${queueSince}`, `Seats sold, since ${soldSince}`], [`대기 인원, ${queueSince}부터`, `판매 좌석, ${soldSince}부터`]);
   const [queueChart, salesChart] = names.map((name) => svgElement("svg", { role: "img", "aria-label": name }));
-  drawLineChart(queueChart, axisMaximum(Math.max(0, ...line.map(([, count]) => count))), 100, scaleSeries(line).past);
-  const { past, ahead } = scaleSeries(soldSeries, goneAt ? [goneAt, totalSeats] : null);
+  drawLineChart(queueChart, axisMaximum(Math.max(0, ...queueSeries.map(([, count]) => count))), 100, scaleSeries(queueSeries).past);
+  const { past, ahead } = scaleSeries(soldSeries, soldOutAt ? [soldOutAt, totalSeats] : null);
   drawLineChart(salesChart, Math.max(totalSeats, ...sold.map(([, count]) => count)), 100, past, ahead);
   const count = shell.showings.length > 0 ? 2 : 1;
   return [html("ul", {}, names.slice(0, count).map((name) => html("li", {}, name))), html("div", {}, [queueChart, salesChart].slice(0, count)), health(shell)];

@@ -234,11 +234,11 @@ export class CheckInRegister {
 
   /** usher records what a door did alone even if the ticket was void by then, which the door should know. @param {OfflineCheckIn} record */
   async #upload(record) {
-    const { id, shown, showing, door, at, seats = [], undo } = record;
+    const { id, shown: credential, showing, door, at, seats = [], undo } = record;
     /** @type {Outcome | undefined} */
     let refused;
     try {
-      const response = await this.#sendCheckIn(id, undo ? undefined : { ...shown, showing, door, at, seats });
+      const response = await this.#sendCheckIn(id, undo ? undefined : { ...credential, showing, door, at, seats });
       if (response.seats.length === 0) refused = "cancelled";
       else if ((response.reference ?? response.booking) !== record.reference) refused = "replaced";
       await this.#saveList();

@@ -45,10 +45,10 @@ export async function doorList(shell, showing, bySeat) {
   const entriesToPrint = bySeat
     ? parties.flatMap((party) => party.places.map((place) => ({ ...party, places: [place] }))).sort((a, b) => byPosition(a.places[0], b.places[0]))
     : parties.sort((a, b) => a.called.localeCompare(b.called, "en"));
-  const rows = entriesToPrint.map(({ called, entries, places }) => {
+  const rows = entriesToPrint.map(({ called: displayReference, entries, places }) => {
     const { length } = checkedInSeats(entries, places.map(({ seat }) => seat));
     const [checkbox, seats] = [length === 0 ? "☐" : length === places.length ? "☑" : `${length}/${places.length}`, places.map(seatName).join(", ")];
-    return [checkbox, ...(bySeat ? [seats, called] : [called, seats]), ...(hasTypes ? [typeCounts(types, places)] : [])];
+    return [checkbox, ...(bySeat ? [seats, displayReference] : [displayReference, seats]), ...(hasTypes ? [typeCounts(types, places)] : [])];
   });
   const headers = [localize("Seats", "좌석"), localize("Reference", "예매 번호")];
   const [now, count] = [formatDateTime(shell.now(), showing.time_zone), formatCount(bookings.length, "booking", "건")];

@@ -28,8 +28,8 @@ function nullIfNotFound(error) {
 const fetchRows = async (shell, list, filter) => (await shell.fresh(`/${list}`, { limit: MAX_MATCHES, ...filter }).catch(nullIfNotFound))?.[list] ?? [];
 
 /** A booking, or the refund of one. @param {Booking} row @returns {Match} */
-const matchOf = ({ reference, ticket, booking, places, payment_reference: payment }, how = placeNames(places)) =>
-  ({ name: reference ?? payment, how, ticket, booking, payment, reference });
+const matchOf = ({ reference, ticket, booking, places, payment_reference: payment }, description = placeNames(places)) =>
+  ({ name: reference ?? payment, how: description, ticket, booking, payment, reference });
 
 /** @param {Shell} shell @param {string} text */
 async function byBooking(shell, text) {

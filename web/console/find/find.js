@@ -115,8 +115,8 @@ function actionButtons(shell, { booking, refunds, unpaid }) {
 function renderRecord(shell, match, record) {
   const { booking, history } = record;
   const words = /** @type {import("../../waiting-room/story.js").HistoryMessages} */ (language() === "ko" ? ko.story : en.story);
-  const { told = [], end = null } = history ? describeHistory(history, language(), words, shell.zone) : {};
-  const { says, tell } = summarize(shell, record, end ?? told.at(-1)?.says);
+  const { told: steps = [], end = null } = history ? describeHistory(history, language(), words, shell.zone) : {};
+  const { says: summary, tell: advice } = summarize(shell, record, end ?? steps.at(-1)?.says);
   const mayRemove = record.isLive && shell.may("manage");
   const actions = [...actionButtons(shell, record), mayRemove && button(localize("Remove from the queue…", "대기열에서 제외…"),
     () => removeTicket(shell, match.ticket), { name: "remove", "data-for": match.ticket })].filter(Boolean);
@@ -125,9 +125,9 @@ function renderRecord(shell, match, record) {
     : history ? localize("As their own page tells it:", "방문자의 화면에는 이렇게 나옵니다.")
       : localize("Their history cannot be read now.", "지금은 이력을 읽을 수 없습니다.");
   return {
-    answer: [html("h2", {}, says), html("p", { class: "soft" }, source), timelineList(told.map((step) => [step.at, step.says]))],
+    answer: [html("h2", {}, summary), html("p", { class: "soft" }, source), timelineList(steps.map((step) => [step.at, step.says]))],
     advice: [
-      tell && [html("h3", {}, localize("Say this", "이렇게 안내하세요")), html("blockquote", {}, tell)],
+      advice && [html("h3", {}, localize("Say this", "이렇게 안내하세요")), html("blockquote", {}, advice)],
       actions.length > 0 && [html("h3", {}, localize("You may", "할 수 있는 일")), actionList(actions)],
       definitionList([
         [localize("Payment", "결제"), booking?.payment_reference ?? match.payment],
@@ -169,15 +169,15 @@ export async function mount(section, shell) {
       : localize(`${matches.length} found.`, `${matches.length}건을 찾았습니다.`);
   const match = matches[Number(shell.asked.get("match"))] ?? matches[0];
   if (!match) return;
-  const [summary, advice] = [html("article", { class: "answer" }), html("div", { class: "say" })];
+  const [summary, adviceArea] = [html("article", { class: "answer" }), html("div", { class: "say" })];
   section.append(html("ol", { class: "matches" }, matches.map((candidate, index) => html("li", {},
     html("a", { href: shell.link("find", { q: query, match: index }), "aria-current": candidate === match },
-      html("b", {}, candidate.name), " ", html("span", {}, candidate.how))))), summary, advice);
+      html("b", {}, candidate.name), " ", html("span", {}, candidate.how))))), summary, adviceArea);
   return {
     async refresh() {
       const rendered = renderRecord(shell, match, await loadVisitorRecord(shell, match));
       redraw(summary, rendered.answer);
-      redraw(advice, rendered.advice);
+      redraw(adviceArea, rendered.advice);
     },
   };
 }

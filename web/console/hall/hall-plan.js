@@ -84,12 +84,12 @@ export class HallPlan {
 
   /** Seats have changed. */
   show() {
-    const [{ look }, names, detail] = [this.#screen, seatStateLabels(), this.#detail];
-    this.#overview?.show((seat) => (detail?.groups.has(seat) ? `${look(seat)} within` : look(seat)));
-    detail?.show(look);
+    const [{ look: stateOf }, names, detail] = [this.#screen, seatStateLabels(), this.#detail];
+    this.#overview?.show((seat) => (detail?.groups.has(seat) ? `${stateOf(seat)} within` : stateOf(seat)));
+    detail?.show(stateOf);
     detail?.groups.forEach((group, seat) => {
       group.setAttribute("role", "button");
-      group.setAttribute("aria-label", `${seat.label}, ${categoryTitle(this.#hall, seat.category)}, ${names[look(seat)]}`);
+      group.setAttribute("aria-label", `${seat.label}, ${categoryTitle(this.#hall, seat.category)}, ${names[stateOf(seat)]}`);
     });
   }
 

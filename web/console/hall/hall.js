@@ -48,8 +48,8 @@ class HallScreen {
   #panel = html("div", { id: "seat" });
   #multiSelect = html("input", { type: "checkbox", name: "several" });
 
-  /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {Awaited<ReturnType<Shell["plan"]>>} loaded @param {LiveSeats} live */
-  constructor(shell, { showing, plan, prices: showingPrices }, { hall, prices }, live) {
+  /** @param {Shell} shell @param {import("../shell/shell.js").Showing} showing @param {Awaited<ReturnType<Shell["plan"]>>} loaded @param {LiveSeats} liveSeats */
+  constructor(shell, { showing, plan, prices: showingPrices }, { hall, prices }, liveSeats) {
     this.shell = shell;
     this.showing = showing;
     this.planName = plan;
@@ -57,8 +57,8 @@ class HallScreen {
     this.planPrices = prices;
     this.ownPrices = showingPrices;
     this.prices = withOverrides(prices, showingPrices);
-    this.live = live;
-    this.plan = new HallPlan(hall, { look: live.look, marks: (seat) => this.#highlightOf(seat), pick: (seat, extendsSelection) => this.#pick(seat, extendsSelection) });
+    this.live = liveSeats;
+    this.plan = new HallPlan(hall, { look: liveSeats.look, marks: (seat) => this.#highlightOf(seat), pick: (seat, extendsSelection) => this.#pick(seat, extendsSelection) });
   }
 
   /** @param {HTMLElement} section */
@@ -142,15 +142,15 @@ class HallScreen {
   }
 
   #show() {
-    const { shell, showing, hall, prices, live: { look } } = this;
+    const { shell, showing, hall, prices, live: { look: stateOf } } = this;
     const move = (/** @type {import("../bookings/booking-actions.js").Booking} */ booking) => {
       const from = hall.seatsOf(booking.seats);
-      this.#move = startMove(shell, { booking, from, look, list: prices }, (seats) => this.#select(seats.slice(0, 1)));
+      this.#move = startMove(shell, { booking, from, look: stateOf, list: prices }, (seats) => this.#select(seats.slice(0, 1)));
       this.#panel.replaceChildren(this.#move.panel);
       this.plan.reveal(from[0])?.focus();
     };
     this.plan.mark();
-    if (!this.#move) redraw(this.#panel, seatPanel({ shell, showing, hall, prices, look, move, seats: this.#selectedSeats, told: this.#seatDetails }));
+    if (!this.#move) redraw(this.#panel, seatPanel({ shell, showing, hall, prices, look: stateOf, move, seats: this.#selectedSeats, told: this.#seatDetails }));
   }
 
   #renderCounts() {
@@ -179,9 +179,9 @@ class HallScreen {
 export async function mount(section, shell) {
   const showing = shell.showings.find((candidate) => candidate.showing === shell.asked.get("showing")) ?? listedShowings(shell)[0] ?? shell.showings[0];
   if (!showing) return section.append(html("h2", {}, localize("This opening has no showing yet.", "아직 회차가 없습니다.")));
-  const live = new LiveSeats(shell, showing.showing);
-  const [plan] = await Promise.all([shell.plan(showing.plan), live.read()]);
-  const screen = new HallScreen(shell, showing, plan, live);
+  const liveSeats = new LiveSeats(shell, showing.showing);
+  const [plan] = await Promise.all([shell.plan(showing.plan), liveSeats.read()]);
+  const screen = new HallScreen(shell, showing, plan, liveSeats);
   screen.fill(section);
   return screen;
 }

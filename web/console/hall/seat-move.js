@@ -15,20 +15,20 @@ import { idsOf, namesOf as seatNames, totalOf as totalPrice } from "./seat-actio
  * @param {{booking: import("../bookings/booking-actions.js").Booking, from: Seat[], look: (seat: Seat) => string, list: import("../prices/fares.js").PriceList}} options
  * @param {(seats: Seat[]) => unknown} onEnd Gets the seats that the booking has then
  */
-export function startMove(shell, { booking, from, look, list }, onEnd) {
+export function startMove(shell, { booking, from, look: stateOf, list: priceList }, onEnd) {
   /** @param {Seat[]} seats */
-  const priceSignature = (seats) => seats.map(({ id }) => faresOf(list, id)[0].price).map((price) => `${price?.amount} ${price?.currency}`).sort().join();
+  const priceSignature = (seats) => seats.map(({ id }) => faresOf(priceList, id)[0].price).map((price) => `${price?.amount} ${price?.currency}`).sort().join();
   /** @type {Seat[]} */
   let targetSeats = [];
   const count = formatCount(from.length, "seat", "석");
   const prices = new Set(from.map((seat) => priceSignature([seat])));
   const [comparisonTable, blockReasonInput] = [html("table", { class: "swap" }), html("input", { name: "block", maxlength: 200, autocomplete: "off" })];
   const submitButton = html("button", { class: "main" }, localize("Move the booking", "예매 옮기기"));
-  const isEligible = (/** @type {Seat} */ seat) => from.includes(seat) || (["free", "house"].includes(look(seat)) && prices.has(priceSignature([seat])));
+  const isEligible = (/** @type {Seat} */ seat) => from.includes(seat) || (["free", "house"].includes(stateOf(seat)) && prices.has(priceSignature([seat])));
 
   function show() {
     const row = (/** @type {string} */ name, /** @type {Seat[]} */ seats) =>
-      html("tr", {}, html("th", { scope: "row" }, name), html("td", {}, seatNames(seats)), html("td", {}, totalPrice(list, seats)));
+      html("tr", {}, html("th", { scope: "row" }, name), html("td", {}, seatNames(seats)), html("td", {}, totalPrice(priceList, seats)));
     const headers = html("tr", {}, html("td", {}), [localize("Seats", "좌석"), localize("List price", "정가")].map((text) => html("th", { scope: "col" }, text)));
     redraw(comparisonTable, headers, row(localize("Now", "지금"), from), row(localize("Then", "변경"), targetSeats));
     submitButton.disabled = priceSignature(targetSeats) !== priceSignature(from) || targetSeats.every((seat) => from.includes(seat));

@@ -41,7 +41,7 @@ function historyText(step) {
 /** @param {PanelContext} panel @param {string} ticket */
 const visitorLink = ({ shell }, ticket) => html("a", { href: shell.link("find", { q: ticket }) }, localize("a visitor", "방문자"));
 
-/** @param {PanelContext} panel @param {SeatDetails} told */
+/** @param {PanelContext} panel @param {SeatDetails} seatDetails */
 function ownerDetails(panel, { booking, hold: held, reason, sold_from: from, history }) {
   const { shell, hall, prices } = panel;
   if (booking) {
@@ -69,9 +69,9 @@ function ownerDetails(panel, { booking, hold: held, reason, sold_from: from, his
 
 /** @param {PanelContext} panel */
 function actionButtons(panel) {
-  const { shell, seats, look, hall, prices, told } = panel;
-  const { booking, hold: held } = told ?? {};
-  const allInState = (/** @type {string[]} */ ...states) => seats.every((seat) => states.includes(look(seat)));
+  const { shell, seats, look: stateOf, hall, prices, told: seatDetails } = panel;
+  const { booking, hold: held } = seatDetails ?? {};
+  const allInState = (/** @type {string[]} */ ...states) => seats.every((seat) => states.includes(stateOf(seat)));
   const coversSelection = (/** @type {{seats: string[]}} */ holdOrBooking) => seats.every(({ id }) => holdOrBooking.seats.includes(id));
   // What looks the same is not drawn again, so a button says for what it is.
   const renderKey = JSON.stringify([seats.map(({ id }) => [id, faresOf(prices, id)]), booking, held]);
@@ -104,16 +104,16 @@ function actionButtons(panel) {
 
 /** @param {PanelContext} panel */
 export function seatPanel(panel) {
-  const { shell, seats, hall, prices, look, told } = panel;
+  const { shell, seats, hall, prices, look: stateOf, told: seatDetails } = panel;
   if (seats.length === 0) return [html("p", {}, localize("Choose a seat to see whose it is.", "좌석을 고르면 누구의 자리인지 보입니다."))];
   const joinUnique = (/** @type {(string | false)[]} */ names) => [...new Set(names)].filter(Boolean).join(", ");
   const actions = shell.may("sell") ? actionButtons(panel) : [];
-  const history = seats.length === 1 && told ? told.history : [];
+  const history = seats.length === 1 && seatDetails ? seatDetails.history : [];
   return [
     html("header", {}, html("h2", { class: seatNames(seats).length > 4 && "long" }, seatNames(seats)), html("p", {},
-      html("b", {}, isWithheld(history.at(-1)) ? withheldLabel() : joinUnique(seats.map((seat) => seatStateLabels()[look(seat)]))), html("br"),
-      joinUnique([...seats.map(({ category }) => categoryTitle(hall, category)), !told?.booking && !told?.hold && totalPrice(prices, seats)]))),
-    html("div", {}, told && ownerDetails(panel, told)),
+      html("b", {}, isWithheld(history.at(-1)) ? withheldLabel() : joinUnique(seats.map((seat) => seatStateLabels()[stateOf(seat)]))), html("br"),
+      joinUnique([...seats.map(({ category }) => categoryTitle(hall, category)), !seatDetails?.booking && !seatDetails?.hold && totalPrice(prices, seats)]))),
+    html("div", {}, seatDetails && ownerDetails(panel, seatDetails)),
     html("div", {}, actions.length > 0 && [html("h3", {}, localize("You may", "할 수 있는 일")), actionList(actions)]),
     html("div", {}, history.length > 0 && [html("h3", {}, localize("History", "좌석 이력")), timelineList(history.map((step) => {
       const actor = step.by ?? (step.ticket && step.ticket !== STAFF_TICKET && visitorLink(panel, step.ticket));

@@ -61,9 +61,9 @@ function detailText(event, detail, zone) {
 }
 
 /** @param {import("../shell/shell.js").Shell} shell */
-export const actionLog = ({ watch, zone }) => [
+export const actionLog = ({ watch: monitor, zone }) => [
   html("h3", {}, localize("History", "작업 이력")),
-  timelineList(watch.acts.map(({ at, who, what, detail }) => [formatShortTime(at, zone), [html("b", {}, who), ` ${actionLabel(what)}`, detail && `: ${detailText(what, detail, zone)}`]])),
+  timelineList(monitor.acts.map(({ at, who, what, detail }) => [formatShortTime(at, zone), [html("b", {}, who), ` ${actionLabel(what)}`, detail && `: ${detailText(what, detail, zone)}`]])),
 ];
 
 /** @deprecated Use `actionLabel`. */

@@ -20,15 +20,15 @@ const LONG_PAUSE_MS = 10 * 60_000;
 
 const seconds = (/** @type {number} */ ms) => number(Math.round(Math.abs(ms) / 1_000));
 
-/** How old the figures are that visitors and staff see. @param {SaleContext["watch"]} watch */
+/** How old the figures are that visitors and staff see. @param {SaleContext["watch"]} monitor */
 export const viewAgeMs = ({ views }) => Math.max(views.queue?.ageMs ?? 0, views.booking?.ageMs ?? 0);
 
 /** @param {import("./sale-monitor.js").Receiver} receiver @param {number} now */
 export const isReceiverFailing = ({ next }, now) => next !== null && next.attempts > 0 && now - Date.parse(next.since) > RECEIVER_FAILING_MS;
 
 /** The pause that lasts. @param {SaleContext} sale */
-export function currentPause({ status, watch }) {
-  const last = watch.acts.find(({ what }) => what === "OpeningPaused" || what === "OpeningResumed");
+export function currentPause({ status, watch: monitor }) {
+  const last = monitor.acts.find(({ what }) => what === "OpeningPaused" || what === "OpeningResumed");
   return status.state === "paused" && last?.what === "OpeningPaused" ? last : null;
 }
 
@@ -43,7 +43,7 @@ function noDataAlarm(sale) {
 }
 
 /** @type {Alarm} */
-const untrustedProxyAlarm = ({ watch }) => watch.instances.some((instance) => instance.proxy) && {
+const untrustedProxyAlarm = ({ watch: monitor }) => monitor.instances.some((instance) => instance.proxy) && {
   name: "proxy",
   says: localize("Everybody is being refused.", "모든 방문자가 거절되고 있습니다."),
   more: localize("The proxy hides their addresses.", "프록시가 주소를 가려 모두 한 사람으로 보입니다."),
@@ -51,14 +51,14 @@ const untrustedProxyAlarm = ({ watch }) => watch.instances.some((instance) => in
 
 /** @type {Alarm} */
 function admissionsStuckAlarm(sale) {
-  const { status, watch } = sale;
-  const { flowing, roomSince, policy } = watch;
-  if (!flowing || roomSince === null || sale.now() - roomSince < FREE_CAPACITY_GRACE_MS || viewAgeMs(watch) > STALE_AFTER_MS) return null;
+  const { status, watch: monitor } = sale;
+  const { flowing: flowDocument, roomSince, policy } = monitor;
+  if (!flowDocument || roomSince === null || sale.now() - roomSince < FREE_CAPACITY_GRACE_MS || viewAgeMs(monitor) > STALE_AFTER_MS) return null;
   const occupied = status.admitted + status.inside;
   // The rules keep people back for whom no seat would be left.
   if (status.sold_out || (policy?.only_while_seats_last && occupied > 0)) return null;
   const free = number(status.rate.capacity - occupied);
-  return flowing.buckets.slice(-NO_ADMISSIONS_S / flowing.bucket_s - 1).every(({ admitted }) => admitted === 0) && {
+  return flowDocument.buckets.slice(-NO_ADMISSIONS_S / flowDocument.bucket_s - 1).every(({ admitted }) => admitted === 0) && {
     name: "stuck",
     says: localize("Nobody has been let in for 2 minutes.", "2분째 아무도 입장하지 못하고 있습니다."),
     more: localize(`${formatPeople(status.waiting)} in line, room for ${free}. After a sudden speed-up, admissions can wait up to 9 minutes for pages to check in.`,
@@ -67,8 +67,8 @@ function admissionsStuckAlarm(sale) {
 }
 
 /** @type {Alarm} */
-function serverClockAlarm({ watch }) {
-  const skewMs = Math.max(...watch.instances.map(({ clock_off_ms: ms }) => Math.abs(ms ?? 0)));
+function serverClockAlarm({ watch: monitor }) {
+  const skewMs = Math.max(...monitor.instances.map(({ clock_off_ms: ms }) => Math.abs(ms ?? 0)));
   return skewMs > MAX_CLOCK_SKEW_MS && {
     name: "clock",
     says: localize(`A server's clock is ${seconds(skewMs)} seconds off.`, `서버 시계가 ${seconds(skewMs)}초 틀립니다.`),
@@ -89,8 +89,8 @@ function receiverFailingAlarm(sale) {
 }
 
 /** @type {Alarm} */
-function deadLettersAlarm({ watch }) {
-  const found = watch.receivers?.find(({ dead_count: dead }) => dead > 0);
+function deadLettersAlarm({ watch: monitor }) {
+  const found = monitor.receivers?.find(({ dead_count: dead }) => dead > 0);
   if (!found) return null;
   const messages = formatCount(found.dead_count, "message", "건");
   return {
@@ -101,15 +101,15 @@ function deadLettersAlarm({ watch }) {
 }
 
 /** @type {Alarm} */
-const viewLagAlarm = ({ watch }) => viewAgeMs(watch) > STALE_AFTER_MS && {
+const viewLagAlarm = ({ watch: monitor }) => viewAgeMs(monitor) > STALE_AFTER_MS && {
   name: "lagging",
-  says: localize(`These figures are ${seconds(viewAgeMs(watch))} seconds old.`, `화면의 숫자가 ${seconds(viewAgeMs(watch))}초 전 것입니다.`),
+  says: localize(`These figures are ${seconds(viewAgeMs(monitor))} seconds old.`, `화면의 숫자가 ${seconds(viewAgeMs(monitor))}초 전 것입니다.`),
   more: localize("Visitors' pages lag behind, too.", "방문자의 화면도 늦습니다."),
 };
 
 /** @type {Alarm} */
-function dominantSourceAlarm({ watch }) {
-  const found = dominantSource(watch.sources.report, watch.policy?.max_per_source);
+function dominantSourceAlarm({ watch: monitor }) {
+  const found = dominantSource(monitor.sources.report, monitor.policy?.max_per_source);
   if (!found) return null;
   const [fromSource, total] = [liveTickets(found.source), found.total].map(number);
   return {
@@ -121,8 +121,8 @@ function dominantSourceAlarm({ watch }) {
 }
 
 /** @type {Alarm} */
-function soldOutAlarm({ status, watch }) {
-  const isAnnounced = status.message !== null && status.message !== watch.earlierMessage;
+function soldOutAlarm({ status, watch: monitor }) {
+  const isAnnounced = status.message !== null && status.message !== monitor.earlierMessage;
   return status.sold_out && status.waiting > 0 && status.state !== "closed" && !isAnnounced && {
     name: "sold-out",
     says: localize(`Sold out, with ${formatPeople(status.waiting)} still in line.`, `매진되었는데 ${formatPeople(status.waiting)}이 아직 기다립니다.`),

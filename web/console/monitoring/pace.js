@@ -34,7 +34,7 @@ export function paceOf(minutes, { booked, free, held }, { state, opens_at: opens
   if (minutes.length === 0 || now - from < MINUTE_MS) return { perMinute: 0, goneAt: null };
   const bookedBefore = minutes.filter(({ minute }) => Date.parse(minute) + MINUTE_MS <= from).reduce((sum, row) => sum + row.booked - row.cancelled, 0);
   const perMs = Math.max(booked - bookedBefore, 0) / (now - from);
-  const goneAt = now + (free + held) / perMs;
-  const willSellOut = free > 0 && state === "open" && goneAt < Date.parse(closesAt) && !isOffsetByCancellations(minutes, from) && !isOffsetByCancellations(minutes, now - RECENT_WINDOW_MS);
-  return { perMinute: perMs * MINUTE_MS, goneAt: willSellOut ? goneAt : null };
+  const soldOutAt = now + (free + held) / perMs;
+  const willSellOut = free > 0 && state === "open" && soldOutAt < Date.parse(closesAt) && !isOffsetByCancellations(minutes, from) && !isOffsetByCancellations(minutes, now - RECENT_WINDOW_MS);
+  return { perMinute: perMs * MINUTE_MS, goneAt: willSellOut ? soldOutAt : null };
 }

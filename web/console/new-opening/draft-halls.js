@@ -22,7 +22,7 @@ const blankShowing = (hall) => ({ hall, titles: { en: "", ko: "" }, starts: { lo
 /** What comes again from the same source is the mended one, and keeps its showings.
  * @param {StepContext} context @param {string} name @param {Pick<DraftHall, "source" | "plan" | "faults" | "layout" | "upload" | "ignored">} parsed
  */
-function addHall({ draft, again }, name, parsed) {
+function addHall({ draft, again: rerender }, name, parsed) {
   draft.isRoomOnly = false;
   const existing = draft.halls.find(({ source }) => source && source === parsed.source);
   const id = existing?.id ?? uniqueId(slug(name) || "hall", draft.halls.map((hall) => hall.id));
@@ -30,7 +30,7 @@ function addHall({ draft, again }, name, parsed) {
   if (hall.layout) rebuildPlan(hall, hall.layout);
   if (existing) draft.halls[draft.halls.indexOf(existing)] = hall;
   else [draft.halls, draft.showings] = [[...draft.halls, hall], [...draft.showings, blankShowing(id)]];
-  again();
+  rerender();
 }
 
 /** A plan that usher refused, if it can be drawn at all: a fault is found sooner in a picture. @param {string} encoded */
@@ -82,7 +82,7 @@ function earlierHallPicker(context) {
 }
 
 /** The editor of plans knows no wheelchair places, so they are named here. @param {StepContext} context @param {any} details @param {Seat[]} seats */
-function kindsForm({ shell, again }, details, seats) {
+function kindsForm({ shell, again: rerender }, details, seats) {
   const seatsInput = html("input", { name: "seats", required: true, size: 10, placeholder: seats.slice(0, 2).map(({ label }) => label).join(", ") });
   const kind = selectInput("kind", [...kindNames(), ["", localize("Ordinary", "일반석")]], "wheelchair");
   const applyKind = () => {
@@ -96,7 +96,7 @@ function kindsForm({ shell, again }, details, seats) {
       if (kind.value === "blocked") details.blocked[id] = localize("not for sale", "판매하지 않는 좌석");
       else if (kind.value) details.kinds[id] = kind.value;
     }
-    again();
+    rerender();
   };
   return form({ class: "fields kind" }, applyKind,
     field(localize("Special seats", "특별 좌석"), seatsInput), field(localize("Their kind", "종류"), kind), html("button", { name: "mark" }, localize("Mark", "지정")));
@@ -141,10 +141,10 @@ function fileErrors(context, { faults, source, upload }) {
 
 /** @param {StepContext} context @param {DraftHall} hall */
 function hallSection(context, hall) {
-  const { draft, again } = context;
+  const { draft, again: rerender } = context;
   const remove = () => {
     [draft.halls, draft.showings] = [draft.halls.filter((other) => other !== hall), draft.showings.filter((showing) => showing.hall !== hall.id)];
-    again();
+    rerender();
   };
   return html("div", { class: "draft-hall", "data-hall": hall.id }, context.live(() => html("h3", {}, hallName(hall))),
     hall.layout ? layoutEditor(context, hall, hall.layout) : [fileErrors(context, hall), ...importedHallPreview(context, hall) ?? []],
@@ -152,13 +152,13 @@ function hallSection(context, hall) {
       field(localize("City or region (optional)", "지역 (선택)"), boundInput(context, hall, "region", { maxlength: 200 }))),
     showingFields(context, hall),
     html("p", { class: "acts" },
-      button(localize("Add a showing", "회차 추가"), () => { draft.showings.push(blankShowing(hall.id)); again(); }, { name: "add-showing" }),
+      button(localize("Add a showing", "회차 추가"), () => { draft.showings.push(blankShowing(hall.id)); rerender(); }, { name: "add-showing" }),
       button(localize("Remove this hall", "이 상영관 삭제"), remove, { name: "remove-hall" })));
 }
 
 /** @param {StepContext} context */
-function roomOnlyCheckbox({ draft, again }) {
-  const onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => { draft.isRoomOnly = target.checked; again(); };
+function roomOnlyCheckbox({ draft, again: rerender }) {
+  const onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => { draft.isRoomOnly = target.checked; rerender(); };
   return draft.halls.length === 0 && html("label", { class: "tick" }, html("input", { type: "checkbox", name: "room-only", checked: draft.isRoomOnly, onchange }),
     localize("No seats: this is only a waiting room for another site", "좌석 없음: 다른 사이트를 위한 대기실로만 씁니다"));
 }
@@ -167,8 +167,8 @@ function roomOnlyCheckbox({ draft, again }) {
 export function hallsStep(context) {
   const heading = [html("h2", {}, localize("Where is it shown, and when?", "어디서, 언제 상영하나요?")), roomOnlyCheckbox(context)];
   if (context.draft.isRoomOnly) return heading;
-  const { picker, dropping } = fileInput(context, "plan", async (file) => addFile(context, { name: file.name, bytes: await base64(file) }));
-  return html("div", { class: "step", ...dropping }, heading,
+  const { picker, dropping: dropAttributes } = fileInput(context, "plan", async (file) => addFile(context, { name: file.name, bytes: await base64(file) }));
+  return html("div", { class: "step", ...dropAttributes }, heading,
     html("div", { class: "fields dropzone" },
       button(localize("Make a hall", "상영관 직접 만들기"), () => addLayout(context), { name: "make-hall" }),
       field(localize("Or drop a list or grid of seats (CSV, xlsx), or a pretix plan", "또는 좌석 목록이나 배치표(CSV, xlsx), pretix 파일 넣기"), picker), earlierHallPicker(context)),

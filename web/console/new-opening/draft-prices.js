@@ -15,7 +15,7 @@ import { typeFault as ticketTypesError, typesEditor } from "../prices/ticket-typ
 /** A table counts whole or not at all.
  * @param {StepContext} context @param {DraftHall} hall @param {import("./draft.js").Upload} upload
  */
-async function importPriceTable({ shell, again }, hall, upload) {
+async function importPriceTable({ shell, again: rerender }, hall, upload) {
   // Half-typed ticket types would be refused as a fault of the plan.
   const details = detailsOf(ticketTypesError(hall.types, hall.currency) ? { ...hall, types: [] } : hall);
   const encodedPlan = await base64(new Blob([JSON.stringify({ seating: hall.plan?.seating, details })]));
@@ -27,7 +27,7 @@ async function importPriceTable({ shell, again }, hall, upload) {
     const imported = editablePrices(plan.details, hall.currency);
     Object.assign(hall, imported, imported.types.length === 0 && { types: hall.types });
   }
-  again();
+  rerender();
 }
 
 /** @param {StepContext} context @param {DraftHall} hall */
@@ -57,24 +57,24 @@ function categoryRow({ live }, hall, category) {
 }
 
 /** @param {StepContext} context @param {DraftHall} hall */
-function seatPriceOverrides({ again }, { seatAmounts, currency }) {
+function seatPriceOverrides({ again: rerender }, { seatAmounts, currency }) {
   if (seatAmounts.size === 0) return null;
   const count = formatCount(seatAmounts.size, "seat", "석");
   return html("details", {}, html("summary", {}, localize(`With a price of their own: ${count}`, `가격을 따로 정한 좌석 ${count}`)),
     html("p", {}, [...seatAmounts].map(([seat, text]) => `${seat}: ${formatTotals([parsePrice(text, currency)]) || "?"}`).join("; ")),
-    button(localize("Give them their category’s", "등급 가격으로 되돌리기"), () => { seatAmounts.clear(); again(); }));
+    button(localize("Give them their category’s", "등급 가격으로 되돌리기"), () => { seatAmounts.clear(); rerender(); }));
 }
 
 /** @param {StepContext} context @param {DraftHall} hall */
 function hallPrices(context, hall) {
-  const { picker, dropping } = fileInput(context, "prices", async (file) => importPriceTable(context, hall, { name: file.name, bytes: await base64(file) }));
+  const { picker, dropping: dropAttributes } = fileInput(context, "prices", async (file) => importPriceTable(context, hall, { name: file.name, bytes: await base64(file) }));
   const setCurrency = (/** @type {string} */ currency) => {
     hall.currency = currency;
     return hall.table ? importPriceTable(context, hall, hall.table) : context.changed();
   };
   const headers = [localize("Category", "등급"), localize("Price", "가격"), localize("Understood as", "이해한 값"), localize("Seats", "좌석"), localize("If all are sold", "모두 팔리면")];
   const categories = new Set(seatsOf(hall).map(({ category }) => category));
-  return html("div", { class: "step", "data-hall": hall.id, ...dropping }, html("h3", {}, hallName(hall)),
+  return html("div", { class: "step", "data-hall": hall.id, ...dropAttributes }, html("h3", {}, hallName(hall)),
     html("div", { class: "fields dropzone" }, field(localize("Currency", "통화"), selectInput("currency", currencies(hall.currency), hall.currency, setCurrency)),
       field(localize("Type prices below, or drop a table (CSV or xlsx: category or seat, amount)", "아래에 입력하거나 가격표를 넣으세요 (CSV, xlsx: 등급 또는 좌석, 금액)"), picker)),
     priceTableErrors(context, hall),

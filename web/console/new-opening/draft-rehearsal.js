@@ -40,14 +40,14 @@ async function* readJsonLines({ body }) {
 }
 
 /** @param {StepContext} context @param {{visitors: number, seconds: number}} size @param {HTMLElement} progressArea */
-async function rehearse({ draft, shell, again, left }, size, progressArea) {
+async function rehearse({ draft, shell, again: rerender, left: leaveSignal }, size, progressArea) {
   redraw(progressArea, localize("It begins. Leaving this step stops it.", "시작합니다. 이 단계를 떠나면 중단됩니다."));
   try {
-    for await (const { progress, failed, report } of readJsonLines(await shell.desk.stream("/v1/rehearsals", { opening: requestBody(draft), ...size }, left))) {
+    for await (const { progress, failed, report } of readJsonLines(await shell.desk.stream("/v1/rehearsals", { opening: requestBody(draft), ...size }, leaveSignal))) {
       if (failed) return shell.tell(localize("It could not be played: ", "리허설을 하지 못했습니다: ") + failed, true);
       if (report) {
         draft.rehearsal = report;
-        return again();
+        return rerender();
       }
       const { visitors, through, waiting, inside } = progress;
       redraw(progressArea, html("progress", { max: visitors, value: through, "aria-label": localize("Rehearsal", "리허설") }),
@@ -55,7 +55,7 @@ async function rehearse({ draft, shell, again, left }, size, progressArea) {
     }
     throw new ApiError(0);
   } catch (error) {
-    if (!left.aborted) throw error;
+    if (!leaveSignal.aborted) throw error;
   } finally {
     redraw(progressArea);
   }
@@ -64,8 +64,8 @@ async function rehearse({ draft, shell, again, left }, size, progressArea) {
 /** @param {any} report */
 function verdictTable({ verdict: { held, source, rules, totals } }) {
   if (held === null) return html("p", { class: "fault" }, source);
-  const rows = rules.map((/** @type {any} */ { rule, says, broken, examples }) => [
-    ruleLabel(rule) ?? says, broken ? html("span", { class: "alarm" }, localize("broken: ", "위반: "), examples.join("; ")) : localize("held", "지켜짐"),
+  const rows = rules.map((/** @type {any} */ { rule, says: description, broken, examples }) => [
+    ruleLabel(rule) ?? description, broken ? html("span", { class: "alarm" }, localize("broken: ", "위반: "), examples.join("; ")) : localize("held", "지켜짐"),
   ]);
   const [joined, entered, booked] = [totals.joined, totals.entered, totals.booked].map(number);
   return [

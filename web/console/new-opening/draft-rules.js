@@ -13,7 +13,7 @@ import { say as localize } from "../localization/localization.js";
 /** @typedef {import("../rules/rule-meanings.js").Rule} Rule */
 
 /** @param {StepContext} context @param {Rule} rule */
-function ruleItem({ draft: { policy }, changed }, { name, says, means, range, unit = 1, values, isList }) {
+function ruleItem({ draft: { policy }, changed }, { name, says: label, means: explanation, range, unit = 1, values, isList }) {
   const control = html("input", range ? { name, type: "number", min: range[0], max: range[1], value: policy[name] === null ? "" : policy[name] / unit }
     : isList ? { name, "data-list": true, value: policy[name].join(", "), autocapitalize: "none" }
       : { name, type: "checkbox", "data-values": values?.join(" "), checked: policy[name] === (values?.[1] ?? true) });
@@ -21,7 +21,7 @@ function ruleItem({ draft: { policy }, changed }, { name, says, means, range, un
     policy[name] = range && control.value !== "" ? control.valueAsNumber * unit : readInput(control);
     changed();
   });
-  return html("li", {}, html("label", {}, control, html("span", {}, says)), html("small", {}, means));
+  return html("li", {}, html("label", {}, control, html("span", {}, label)), html("small", {}, explanation));
 }
 
 /** @param {StepContext} context */

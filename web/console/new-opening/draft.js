@@ -72,7 +72,7 @@ export const blankDraft = (key, zone, hasShop) => ({
   key, zone, id: "", titles: { en: "", ko: "" }, poster: "", opens: { local: "" }, drains: { local: "" }, closes: { local: "" }, halls: [], showings: [],
   hasBeacon: false, isRoomOnly: false, phases: [],
   policy: {
-    ...Object.fromEntries(allRules().map(({ name, usual }) => [name, usual])),
+    ...Object.fromEntries(allRules().map(({ name, usual: defaultValue }) => [name, defaultValue])),
     payment: hasShop ? "merchant" : "none", only_while_seats_last: true, sold_until_s: 0,
     max_per_source: 10, max_per_source_after_draw: 100, return_within_s: 600, waitlist_enter_within_s: 1_800, rejoin: true,
   },
@@ -156,11 +156,11 @@ function priceError(hall) {
 }
 
 /** @param {import("../rules/rule-meanings.js").Rule} rule @param {any} value */
-function ruleError({ range, unit = 1, usual, says }, value) {
-  if (!range || (value === null && usual === null)) return false;
+function ruleError({ range, unit = 1, usual: defaultValue, says: label }, value) {
+  if (!range || (value === null && defaultValue === null)) return false;
   const [min, max] = range;
   const isValid = Number.isInteger(value) && value >= min * unit && value <= max * unit;
-  return !isValid && localize(`From ${min} to ${max} ${says}`, `${min}~${max}${says}`);
+  return !isValid && localize(`From ${min} to ${max} ${label}`, `${min}~${max}${label}`);
 }
 
 /** What is missing before people can buy, by step.

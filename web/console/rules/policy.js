@@ -12,7 +12,7 @@ const [MAX_GROUPS, MAX_GROUP_LENGTH] = [32, 64];
 const inactiveRules = (policy) => allRules().filter(({ needs }) => needs && !needs(policy));
 
 /** The policy with its inactive rules turned off. @param {Policy} policy @returns {Policy} */
-export const withoutInactiveRules = (policy) => ({ ...policy, ...Object.fromEntries(inactiveRules(policy).map(({ name, usual }) => [name, usual])) });
+export const withoutInactiveRules = (policy) => ({ ...policy, ...Object.fromEntries(inactiveRules(policy).map(({ name, usual: defaultValue }) => [name, defaultValue])) });
 
 /** What to send for the edited rules, including the rules that they turn off. @param {Policy} current @param {Policy} edits */
 export function policyPatch(current, edits) {

@@ -31,11 +31,11 @@ function sendPatch(shell, path, patch) {
 
 /** The service has the bounds: a rule that was set in seconds may be a part of a minute.
  * @param {import("./rule-meanings.js").Rule} rule */
-function ruleLine({ name, usual, says, means, range, unit, values, isList }) {
-  const kind = range ? { type: "number", step: unit ? "any" : 1, required: usual !== null }
+function ruleLine({ name, usual: defaultValue, says: label, means: explanation, range, unit, values, isList }) {
+  const kind = range ? { type: "number", step: unit ? "any" : 1, required: defaultValue !== null }
     : isList ? { "data-list": true, autocapitalize: "none" } : { type: "checkbox" };
   const input = html("input", { name, ...kind, "data-unit": unit, "data-values": values?.join(" ") });
-  return html("li", {}, html("label", {}, input, " ", html("span", {}, says)), html("small", {}, means));
+  return html("li", {}, html("label", {}, input, " ", html("span", {}, label)), html("small", {}, explanation));
 }
 
 /** @param {Shell} shell @param {() => import("./policy.js").Policy} current */

@@ -21,7 +21,7 @@ function timelinePercent(status, time) {
 
 /** @param {Shell} shell */
 function timeline(shell) {
-  const { status, zone, watch: { pace: { goneAt } } } = shell;
+  const { status, zone, watch: { pace: { goneAt: soldOutAt } } } = shell;
   const [opensAt, closesAt] = [formatShortTime(status.opens_at, zone), formatShortTime(status.closes_at, zone)];
   const line = (/** @type {string} */ name, /** @type {number} */ endPercent) => svgElement("line", { class: name, x1: 0, x2: `${endPercent}%`, y1: "50%", y2: "50%" });
   /** @param {number} x @param {string} y @param {string} text */
@@ -31,7 +31,7 @@ function timeline(shell) {
   return svgElement("svg", {}, line("ahead", 100), line("past", status.state === "closed" ? 100 : timelinePercent(status, shell.now())),
     tickMark(0, "95%", localize("lobby", "대기실")), tickMark(LOBBY_PERCENT, "95%", localize(`${opensAt} open`, `${opensAt} 오픈`)),
     tickMark(100, "95%", localize(`${closesAt} closes`, `${closesAt} 종료`)),
-    goneAt ? tickMark(timelinePercent(status, goneAt), "0.75em", localize(`sold out at about ${formatShortTime(goneAt, zone)}`, `${formatShortTime(goneAt, zone)}쯤 매진`)) : "");
+    soldOutAt ? tickMark(timelinePercent(status, soldOutAt), "0.75em", localize(`sold out at about ${formatShortTime(soldOutAt, zone)}`, `${formatShortTime(soldOutAt, zone)}쯤 매진`)) : "");
 }
 
 /** @param {Shell} shell */

@@ -162,20 +162,20 @@ export class Shell {
       if (!this.opening) this.#selectOpening(first);
     }
     if (!this.opening) return;
-    const { watch } = this;
+    const { watch: monitor } = this;
     try {
       const status = await this.fresh("", { compact: true });
-      if (watch !== this.watch) return;
+      if (monitor !== this.watch) return;
       const hasCurrentShowings = status.showings_version === this.#status?.showings_version;
       const { showings } = hasCurrentShowings ? this : await this.read("/showings", { after: status.as_of });
-      if (watch !== this.watch) return;
+      if (monitor !== this.watch) return;
       if (!hasCurrentShowings) this.showings = [...showings].sort((a, b) => Date.parse(a.starts_at) - Date.parse(b.starts_at));
       this.#status = status;
       if (doorSession.read()) doorSession.keep({ ...doorSession.read(), status, showings: this.showings });
-      if (this.may("see") && this.screen !== "door") await watch.look(status);
-      watch.unheardSince = null;
+      if (this.may("see") && this.screen !== "door") await monitor.look(status);
+      monitor.unheardSince = null;
     } catch (error) {
-      watch.unheardSince ??= this.now();
+      monitor.unheardSince ??= this.now();
       throw error;
     }
   }

@@ -14,12 +14,12 @@ import { clock as formatTime, counted as formatCount, people as formatPeople, sa
 const MANUAL_ADMISSION_COUNT = 10;
 
 /** How far the evening is. @param {Shell} shell */
-function progressText({ status, watch, zone, showings }) {
+function progressText({ status, watch: monitor, zone, showings }) {
   const hasSeats = showings.length > 0;
-  const { free, booked } = watch.sales?.total ?? status.seats;
+  const { free, booked } = monitor.sales?.total ?? status.seats;
   const [opensAt, freeSeats, sold] = [formatShortTime(status.opens_at, zone), formatCount(free, "seat", "석"), formatCount(booked, "seat", "석")];
   const [lobby, waiting] = [formatPeople(status.lobby), formatPeople(status.waiting)];
-  const soldOutTime = watch.pace.goneAt && formatShortTime(watch.pace.goneAt, zone);
+  const soldOutTime = monitor.pace.goneAt && formatShortTime(monitor.pace.goneAt, zone);
   switch (status.state) {
     case "scheduled": return localize(`Tickets open ${opensAt}; ${lobby} in the lobby.`, `${opensAt}에 오픈합니다. 대기실에 ${lobby}이 있습니다.`);
     case "drawing": return localize("The order is being drawn.", "순서를 추첨하고 있습니다.");
@@ -37,8 +37,8 @@ function progressText({ status, watch, zone, showings }) {
 
 /** What is said when nobody has to do anything. @param {Shell} shell @returns {import("../monitoring/alarms.js").Banner} */
 function normalBanner(shell) {
-  const { status, watch } = shell;
-  if (watch.unheardSince !== null || !watch.sales) return { name: "asking", says: localize("Asking how it is…", "현황을 확인하고 있습니다…"), more: "" };
+  const { status, watch: monitor } = shell;
+  if (monitor.unheardSince !== null || !monitor.sales) return { name: "asking", says: localize("Asking how it is…", "현황을 확인하고 있습니다…"), more: "" };
   if (status.state === "paused") {
     const pause = currentPause(shell);
     const since = pause && formatShortTime(pause.at, shell.zone);
@@ -49,10 +49,10 @@ function normalBanner(shell) {
       more: localize("Who is inside can go on booking.", "안에 있는 분은 계속 예매할 수 있습니다."),
     };
   }
-  const isDegraded = !watch.receivers || watch.instances.length === 0 || watch.instances.some(({ unwell }) => unwell.length > 0);
+  const isDegraded = !monitor.receivers || monitor.instances.length === 0 || monitor.instances.some(({ unwell: failingParts }) => failingParts.length > 0);
   if (isDegraded) return { name: "unwell", says: localize("A part of the service does not answer.", "서비스 일부가 응답하지 않습니다."), more: progressText(shell) };
   // A shop with a frontend of its own needs no address here, and shows itself by its first booking.
-  if (shell.showings.length > 0 && status.rules.payment === "merchant" && !hasShop() && watch.sales?.total.sold === 0) {
+  if (shell.showings.length > 0 && status.rules.payment === "merchant" && !hasShop() && monitor.sales?.total.sold === 0) {
     return {
       name: "unpayable", says: localize("Fans cannot pay on usher's pages.", "usher 페이지에서는 관객이 결제할 수 없습니다."),
       more: localize("Set pages.payment_url, or turn the shop off in Rules.", "pages.payment_url을 설정하거나 규칙에서 예매 사이트 결제를 끄세요."),
@@ -82,7 +82,7 @@ function troubleshootingLines(name, { watch: { instances } }) {
     name === "lagging" && localize("The views are behind the log: a projector is gone, or slow.",
       "뷰가 로그보다 늦습니다. projector가 멈췄거나 느립니다."),
     localize("/health/ready of each instance names the part with the fault.", "각 인스턴스의 /health/ready에 문제가 있는 부분이 나옵니다."),
-    ...new Set(instances.flatMap(({ unwell }) => unwell)),
+    ...new Set(instances.flatMap(({ unwell: failingParts }) => failingParts)),
   ];
 }
 
@@ -110,14 +110,14 @@ function bannerAction(name, shell) {
 /** @param {Shell} shell */
 export function renderBanner(shell) {
   const alarm = activeAlarm(shell);
-  const { name, says, more } = alarm ?? normalBanner(shell);
+  const { name, says: headline, more: detail } = alarm ?? normalBanner(shell);
   const severity = alarm ? "act" : ["calm", "asking"].includes(name) ? "calm" : "note";
   const banner = byId("call");
   // Screen readers hear the line when it changes, not at each figure.
-  if (banner.dataset.call !== name || banner.dataset.mood !== severity) byId("called").textContent = `${says} ${more}`;
+  if (banner.dataset.call !== name || banner.dataset.mood !== severity) byId("called").textContent = `${headline} ${detail}`;
   Object.assign(banner.dataset, { call: name, mood: severity });
   banner.setAttribute("aria-label", localize("Now", "지금"));
-  redraw(banner, html("time", {}, formatTime(shell.now(), shell.zone)), html("p", {}, html("b", {}, says), " ", html("span", {}, more)),
+  redraw(banner, html("time", {}, formatTime(shell.now(), shell.zone)), html("p", {}, html("b", {}, headline), " ", html("span", {}, detail)),
     html("span", { class: "deed" }, bannerAction(name, shell)));
 }
 

@@ -11,7 +11,7 @@ import { without as ignoreApiError } from "../shell/api-client.js";
 /** The opening's writer answers, and it also decides every join and hold. */
 const READ_EVERY_MS = 10_000;
 /** A household has a few tickets, and in an almost empty queue that is a large share. */
-const [MIN_SUSPICIOUS_TICKETS, MAX_LIMIT_THRESHOLD] = [3, 10];
+const [MIN_TICKET_THRESHOLD, MAX_TICKET_THRESHOLD] = [3, 10];
 const [LARGE_SHARE, NEARLY_ALL_SHARE] = [0.1, 0.9];
 
 /** @param {Source} source */
@@ -21,7 +21,7 @@ export const liveTickets = ({ tickets, signed_in: signedIn }) => tickets + signe
  * @param {Report | null | undefined} report @param {number | null | undefined} limit The policy's `max_per_source` */
 export function dominantSource(report, limit) {
   if (!report || !limit) return null;
-  const threshold = Math.max(Math.min(Math.max(limit, MIN_SUSPICIOUS_TICKETS), MAX_LIMIT_THRESHOLD), LARGE_SHARE * report.tickets);
+  const threshold = Math.max(Math.min(Math.max(limit, MIN_TICKET_THRESHOLD), MAX_TICKET_THRESHOLD), LARGE_SHARE * report.tickets);
   const source = report.sources.find(({ rule, tickets }) => rule === "limited" && tickets >= threshold);
   return source ? { source, total: report.tickets, isNearlyAll: liveTickets(source) >= NEARLY_ALL_SHARE * report.tickets } : null;
 }
@@ -35,8 +35,8 @@ export class SourceReport {
   #version = 0;
 
   /** @param {import("../shell/shell.js").Shell} shell */
-  async look({ desk: api, opening, status, watch }) {
-    if (status.state === "closed" || !watch.policy?.max_per_source) {
+  async look({ desk: api, opening, status, watch: monitor }) {
+    if (status.state === "closed" || !monitor.policy?.max_per_source) {
       this.#version += 1;
       this.report = null;
       return;

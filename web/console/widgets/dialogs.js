@@ -20,7 +20,7 @@ import { say as localize } from "../localization/localization.js";
  */
 
 /** "yes", "no", or the name of a milder deed. @param {DialogOptions} options @returns {Promise<string>} */
-export function showDialog({ title, lines = [], no, yes, danger = false, type, fields = [], instead = {} }) {
+export function showDialog({ title, lines = [], no, yes, danger = false, type, fields = [], instead: alternatives = {} }) {
   const typedConfirmation = type && type.count > 1 ? type : null;
   const isForm = fields.length > 0 && !danger;
   const confirmButton = html("button", { value: "yes", class: danger ? "danger" : isForm && "main", disabled: typedConfirmation !== null }, yes);
@@ -31,7 +31,7 @@ export function showDialog({ title, lines = [], no, yes, danger = false, type, f
     inputmode: "numeric", size: 6, autocomplete: "off", "data-sure": typedConfirmation.count,
     oninput: ({ target }) => { confirmButton.disabled = target.value.replace(/\D/g, "") !== String(typedConfirmation.count); },
   }));
-  const alternativeButtons = Object.entries(instead).map(([value, text]) => text && closeButton(value, text, false));
+  const alternativeButtons = Object.entries(alternatives).map(([value, text]) => text && closeButton(value, text, false));
   /** @type {HTMLDialogElement} */
   const dialog = html("dialog", { "aria-labelledby": "question" },
     html("h2", { id: "question" }, title),
