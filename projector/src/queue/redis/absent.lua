@@ -3,12 +3,12 @@
 -- KEYS: the opening's status, absent.
 -- ARGV: the position that the draw follows, the numbers in 4 bytes each.
 -- Answers OK, or the stored position when it is another.
-local stored = redis.call('HGET', KEYS[1], 'position') or '0'
-if stored ~= ARGV[1] then return stored end
-local packed, gone = ARGV[2], {}
+local stored_position = redis.call('HGET', KEYS[1], 'position') or '0'
+if stored_position ~= ARGV[1] then return stored_position end
+local packed, scored_members = ARGV[2], {}
 for first = 1, #packed, 4 do
-  gone[#gone + 1] = (struct.unpack('>I4', packed, first))
-  gone[#gone + 1] = string.sub(packed, first, first + 3)
+  scored_members[#scored_members + 1] = (struct.unpack('>I4', packed, first))
+  scored_members[#scored_members + 1] = string.sub(packed, first, first + 3)
 end
-in_parts('ZADD', KEYS[2], gone)
+call_in_chunks('ZADD', KEYS[2], scored_members)
 return 'OK'

@@ -5,12 +5,12 @@
 -- place, then openings, each with its position and '+' (it is on or to come
 -- now), '-' (it is over) or ''.
 -- Answers OK, or the stored position when it is another.
-local place, positions, current = unpack(KEYS)
-local stored = redis.call('HGET', place, 'position') or '0'
-if stored ~= ARGV[1] then return stored end
-redis.call('HSET', place, 'position', ARGV[2], 'place', ARGV[3])
+local checkpoint, positions, current = unpack(KEYS)
+local stored_position = redis.call('HGET', checkpoint, 'position') or '0'
+if stored_position ~= ARGV[1] then return stored_position end
+redis.call('HSET', checkpoint, 'position', ARGV[2], 'place', ARGV[3])
 -- The empty name says that the list is whole: one that begins with the log is.
-if stored == '0' then redis.call('SADD', current, '') end
+if stored_position == '0' then redis.call('SADD', current, '') end
 for i = 4, #ARGV, 3 do
   local opening, change = ARGV[i], ARGV[i + 2]
   redis.call('HSET', positions, opening, ARGV[i + 1])

@@ -15,18 +15,18 @@
 -- Answers OK, or the stored position when it is another, or POISON and why.
 local status, tickets, absent, lobby, lobby_states, numbers_drawn = unpack(KEYS)
 local moved_from, moved_to, inflow, outflow, halls = unpack(KEYS, 7)
-local head = redis.call('HMGET', status, 'position', 'drawn', 'cohort_count', 'archived')
-local stored = head[1] or '0'
-if stored ~= ARGV[1] then return stored end
-if head[1] and ARGV[4] == '1' then return 'POISON the opening was scheduled before' end
-if not head[1] and ARGV[4] ~= '1' then return 'POISON the opening was never scheduled' end
-if head[4] and ARGV[5] ~= '' then
+local fields = redis.call('HMGET', status, 'position', 'drawn', 'cohort_count', 'archived')
+local stored_position = fields[1] or '0'
+if stored_position ~= ARGV[1] then return stored_position end
+if fields[1] and ARGV[4] == '1' then return 'POISON the opening was scheduled before' end
+if not fields[1] and ARGV[4] ~= '1' then return 'POISON the opening was never scheduled' end
+if fields[4] and ARGV[5] ~= '' then
   -- It was archived too early, by a wrong clock. As a lost opening it is read from the log again.
   redis.call('UNLINK', unpack(KEYS))
   return '0'
 end
-local drawn, lobby_is_open = head[2], not head[3]
-local next_place = redis.call('STRLEN', lobby) / 32
+local drawn, lobby_is_open = fields[2], not fields[3]
+local next_lobby_index = redis.call('STRLEN', lobby) / 32
 local NONE = '\0\0\0\0'
 local sub, byte = string.sub, string.byte
 
@@ -36,28 +36,28 @@ local function number(bytes)
 end
 
 -- Who has no number yet waits in the lobby, and who has one in line.
-local function at_rest(state, bytes)
-  local numbered = bytes ~= NONE and not place_of(bytes, 1)
+local function normalise_state(state, bytes)
+  local numbered = bytes ~= NONE and not lobby_index_of(bytes, 1)
   if state == 'W' and not numbered then return 'L' end
   if state == 'L' and numbered then return 'W' end
   return state
 end
 
 -- The changes: kind, ticket, state, number, and what the kind adds.
-local kinds, names, states, numbers, extras, unique, entries = {}, {}, {}, {}, {}, {}, {}
-local packed, at, n = ARGV[5], 1, 0
+local kinds, ticket_ids, states, numbers, extras, unique, entries = {}, {}, {}, {}, {}, {}, {}
+local packed, cursor, n = ARGV[5], 1, 0
 local extra_bytes = { n = 0, o = 0, d = 16, m = 32 }
-while at <= #packed do
+while cursor <= #packed do
   n = n + 1
-  local kind, name = sub(packed, at, at), sub(packed, at + 1, at + 32)
-  kinds[n], names[n] = kind, name
-  states[n], numbers[n] = sub(packed, at + 33, at + 33), sub(packed, at + 34, at + 37)
+  local kind, ticket_id = sub(packed, cursor, cursor), sub(packed, cursor + 1, cursor + 32)
+  kinds[n], ticket_ids[n] = kind, ticket_id
+  states[n], numbers[n] = sub(packed, cursor + 33, cursor + 33), sub(packed, cursor + 34, cursor + 37)
   local extra = extra_bytes[kind]
-  if extra > 0 then extras[n] = sub(packed, at + 38, at + 37 + extra) end
-  at = at + 38 + extra
-  if entries[name] == nil then
-    entries[name] = false
-    unique[#unique + 1] = name
+  if extra > 0 then extras[n] = sub(packed, cursor + 38, cursor + 37 + extra) end
+  cursor = cursor + 38 + extra
+  if entries[ticket_id] == nil then
+    entries[ticket_id] = false
+    unique[#unique + 1] = ticket_id
   end
 end
 for first = 1, #unique, 2000 do
@@ -70,23 +70,23 @@ for first = 1, #unique, 2000 do
 end
 
 -- All is computed first, as nothing may be written before nothing can fail.
-local counts, line, came, from_pairs, to_pairs, to_gone = {}, {}, {}, {}, {}, {}
+local counts, is_waiting, lobby_joins, from_pairs, to_pairs, moved_to_deletions = {}, {}, {}, {}, {}, {}
 for i = 1, n do
-  local kind, name, state, bytes = kinds[i], names[i], states[i], numbers[i]
-  local old = entries[name]
-  local marks, deadline = '0', ''
+  local kind, ticket_id, state, bytes = kinds[i], ticket_ids[i], states[i], numbers[i]
+  local old = entries[ticket_id]
+  local flags, deadline = '0', ''
   if old then
     local old_bytes = sub(old, 3, 6)
-    local old_state = at_rest(sub(old, 1, 1), old_bytes)
+    local old_state = normalise_state(sub(old, 1, 1), old_bytes)
     counts[old_state] = (counts[old_state] or 0) - 1
-    if old_state == 'W' then line[old_bytes] = false end
+    if old_state == 'W' then is_waiting[old_bytes] = false end
     if bytes == NONE then bytes = old_bytes end
-    marks, deadline = sub(old, 2, 2), sub(old, 7)
+    flags, deadline = sub(old, 2, 2), sub(old, 7)
   elseif kind == 'o' or kind == 'd' then
     return 'POISON there is no such ticket'
   elseif bytes == NONE and lobby_is_open then
-    bytes = at_place(next_place + #came)
-    came[#came + 1] = name
+    bytes = pack_lobby_index(next_lobby_index + #lobby_joins)
+    lobby_joins[#lobby_joins + 1] = ticket_id
   end
   if kind == 'd' then
     deadline = extras[i]
@@ -96,55 +96,56 @@ for i = 1, n do
     if not entry then return 'POISON a place was taken over that is not there' end
     deadline = sub(entry, 7)
     local from_bytes = sub(entry, 3, 6)
-    local place = not lobby_is_open and place_of(from_bytes, 1)
-    if place then
+    local lobby_index = not lobby_is_open and lobby_index_of(from_bytes, 1)
+    if lobby_index then
       -- The cohort is listed: its number is for who has the place then, and for who is listed with it.
       bytes = from_bytes
-      if redis.call('GETRANGE', lobby, 32 * place, 32 * place + 31) ~= from then from_bytes = NONE end
+      if redis.call('GETRANGE', lobby, 32 * lobby_index, 32 * lobby_index + 31) ~= from then from_bytes = NONE end
     end
     entries[from] = sub(entry, 1, 1) .. (byte(entry, 2) % 2 == 1 and '3' or '2') .. from_bytes .. deadline
-    marks = '1'
-    from_pairs[#from_pairs + 1] = name
+    flags = '1'
+    from_pairs[#from_pairs + 1] = ticket_id
     from_pairs[#from_pairs + 1] = from
-    to_pairs[from], to_pairs[name] = name, nil
-    to_gone[#to_gone + 1] = name
+    to_pairs[from], to_pairs[ticket_id] = ticket_id, nil
+    moved_to_deletions[#moved_to_deletions + 1] = ticket_id
   end
-  state = at_rest(state, bytes)
+  state = normalise_state(state, bytes)
   counts[state] = (counts[state] or 0) + 1
-  if state == 'W' then line[bytes] = true end
-  entries[name] = state .. marks .. bytes .. deadline
+  if state == 'W' then is_waiting[bytes] = true end
+  entries[ticket_id] = state .. flags .. bytes .. deadline
 end
 
-local written, here, gone, taken_over, in_lobby = {}, {}, {}, {}, {}
+local field_values, absent_removals, absent_additions, moved_to_values, state_ops = {}, {}, {}, {}, {}
 for i = 1, #unique do
-  local name, entry = unique[i], entries[unique[i]]
-  written[2 * i - 1], written[2 * i] = name, entry
-  local place, n = place_of(entry, 3), #in_lobby
+  local ticket_id, entry = unique[i], entries[unique[i]]
+  field_values[2 * i - 1], field_values[2 * i] = ticket_id, entry
+  local lobby_index, n = lobby_index_of(entry, 3), #state_ops
   -- A place that was taken over since is in the state of who has it.
-  if place and (lobby_is_open or byte(entry, 2) < 50) then
-    in_lobby[n + 1], in_lobby[n + 2], in_lobby[n + 3], in_lobby[n + 4] = 'SET', 'u8', '#' .. place, byte(entry)
+  if lobby_index and (lobby_is_open or byte(entry, 2) < 50) then
+    state_ops[n + 1], state_ops[n + 2], state_ops[n + 3], state_ops[n + 4] =
+      'SET', 'u8', '#' .. lobby_index, byte(entry)
   end
 end
-for bytes, waits in pairs(line) do
+for bytes, waits in pairs(is_waiting) do
   if waits then
-    here[#here + 1] = bytes
+    absent_removals[#absent_removals + 1] = bytes
   else
-    gone[#gone + 1] = number(bytes)
-    gone[#gone + 1] = bytes
+    absent_additions[#absent_additions + 1] = number(bytes)
+    absent_additions[#absent_additions + 1] = bytes
   end
 end
 for from, to in pairs(to_pairs) do
-  taken_over[#taken_over + 1] = from
-  taken_over[#taken_over + 1] = to
+  moved_to_values[#moved_to_values + 1] = from
+  moved_to_values[#moved_to_values + 1] = to
 end
-in_parts('HSET', tickets, written)
-if #came > 0 then redis.call('APPEND', lobby, table.concat(came)) end
-in_parts('BITFIELD', lobby_states, in_lobby)
-in_parts('ZREM', absent, here)
-in_parts('ZADD', absent, gone)
-in_parts('HSET', moved_from, from_pairs)
-in_parts('HDEL', moved_to, to_gone)
-in_parts('HSET', moved_to, taken_over)
+call_in_chunks('HSET', tickets, field_values)
+if #lobby_joins > 0 then redis.call('APPEND', lobby, table.concat(lobby_joins)) end
+call_in_chunks('BITFIELD', lobby_states, state_ops)
+call_in_chunks('ZREM', absent, absent_removals)
+call_in_chunks('ZADD', absent, absent_additions)
+call_in_chunks('HSET', moved_from, from_pairs)
+call_in_chunks('HDEL', moved_to, moved_to_deletions)
+call_in_chunks('HSET', moved_to, moved_to_values)
 for state, change in pairs(counts) do
   if change ~= 0 then redis.call('HINCRBY', status, 'n:' .. state, change) end
 end
@@ -159,12 +160,12 @@ while i <= #ARGV do
     i = i + 3
   elseif ARGV[i] == 'J' then
     redis.call('HINCRBY', status, 'joined', ARGV[i + 2])
-    flow(inflow, ARGV[i + 1], ARGV[i + 2], ARGV[i + 3])
+    add_to_bucket(inflow, ARGV[i + 1], ARGV[i + 2], ARGV[i + 3])
     i = i + 4
   elseif ARGV[i] == 'A' then
     redis.call('HINCRBY', status, 'admitted', ARGV[i + 2])
     redis.call('HSET', status, 'serving_number', ARGV[i + 4])
-    flow(outflow, ARGV[i + 1], ARGV[i + 2], ARGV[i + 3])
+    add_to_bucket(outflow, ARGV[i + 1], ARGV[i + 2], ARGV[i + 3])
     i = i + 5
   elseif ARGV[i] == 'H' then
     redis.call('ZADD', halls, ARGV[i + 2], ARGV[i + 1])

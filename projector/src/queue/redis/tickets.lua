@@ -7,14 +7,14 @@
 -- ahead (-1: not in a drawn line), its deadline, whose place it took over, and
 -- who took over its place ('': nobody).
 local status, tickets, absent, numbers, moved_from, moved_to = unpack(KEYS)
-local head = redis.call('HMGET', status, 'position', 'place', 'drawn', 'archived')
-local drawn = head[3]
+local fields = redis.call('HMGET', status, 'position', 'place', 'drawn', 'archived')
+local drawn = fields[3]
 local sub, byte = string.sub, string.byte
 
-local function seen(ticket, entry, number)
+local function describe_ticket(ticket, entry, number)
   if not entry then return false end
-  local state, marks = sub(entry, 1, 1), byte(entry, 2) - 48
-  if place_of(entry, 3) then
+  local state, flags = sub(entry, 1, 1), byte(entry, 2) - 48
+  if lobby_index_of(entry, 3) then
     number = number or 0
   else
     local a, b, c, d = byte(entry, 3, 6)
@@ -26,12 +26,12 @@ local function seen(ticket, entry, number)
     ahead = number - 1 - redis.call('ZCOUNT', absent, '-inf', '(' .. number)
   end
   local from, to = '', ''
-  if marks % 2 == 1 then from = redis.call('HGET', moved_from, ticket) or '' end
-  if marks >= 2 then to = redis.call('HGET', moved_to, ticket) or '' end
+  if flags % 2 == 1 then from = redis.call('HGET', moved_from, ticket) or '' end
+  if flags >= 2 then to = redis.call('HGET', moved_to, ticket) or '' end
   return { state, number, ahead, sub(entry, 7), from, to }
 end
 
 local found = redis.call('HMGET', tickets, unpack(ARGV))
-local by_place = drawn and drawn_numbers(found, numbers) or {}
-for i, entry in ipairs(found) do found[i] = seen(ARGV[i], entry, by_place[i]) end
-return { head[1] or '0', head[2] or '', head[4], found }
+local lobby_numbers = drawn and drawn_numbers(found, numbers) or {}
+for i, entry in ipairs(found) do found[i] = describe_ticket(ARGV[i], entry, lobby_numbers[i]) end
+return { fields[1] or '0', fields[2] or '', fields[4], found }
