@@ -35,9 +35,9 @@ install_missing() {
   mapfile -t packages < <(missing_packages)
   ((${#packages[@]})) || return 0
   local apt=(apt-get install --yes --no-install-recommends "${packages[@]}")
-  command -v apt-get >/dev/null || misused "install what Debian calls: ${packages[*]}"
-  ((EUID == 0)) || misused "something is missing, please run: sudo ${apt[*]}"
-  say "installing ${packages[*]} by apt-get"
+  command -v apt-get >/dev/null || usage_error "install what Debian calls: ${packages[*]}"
+  ((EUID == 0)) || usage_error "something is missing, please run: sudo ${apt[*]}"
+  log "installing ${packages[*]} by apt-get"
   # In a subshell, so that its traps undo what keeps the packages from starting servers.
   (install_quietly "${apt[@]}") || fail "that failed: ${apt[*]}"
   mapfile -t packages < <(missing_packages)
@@ -47,13 +47,13 @@ install_missing() {
 install_quietly() {
   local log policy=/usr/sbin/policy-rc.d clusters=/etc/postgresql-common/createcluster.d
   log=$(mktemp)
-  MADE=("$log")
-  trap 'rm -f "${MADE[@]}"' EXIT
+  TEMPORARY_FILES=("$log")
+  trap 'rm -f "${TEMPORARY_FILES[@]}"' EXIT
   trap 'exit 130' INT
   trap 'exit 143' TERM
   export DEBIAN_FRONTEND=noninteractive
   if [[ ! -e $policy ]]; then
-    MADE+=("$policy")
+    TEMPORARY_FILES+=("$policy")
     printf '#!/bin/sh\nexit 101\n' >"$policy"
     chmod 755 "$policy"
   fi
@@ -64,7 +64,7 @@ install_quietly() {
       "${get[@]}" install postgresql-common
       if [[ ! -e $clusters/usher-stack.conf ]]; then
         mkdir -p "$clusters"
-        MADE+=("$clusters/usher-stack.conf")
+        TEMPORARY_FILES+=("$clusters/usher-stack.conf")
         echo 'create_main_cluster = false' >"$clusters/usher-stack.conf"
       fi
     fi
@@ -88,7 +88,7 @@ fetch_kafka() {
   exec 8<"$HERE/pom.xml"
   flock 8
   if [[ ! -d $KAFKA_LIBS ]]; then
-    say "downloading Kafka $KAFKA_VERSION from Maven Central"
+    log "downloading Kafka $KAFKA_VERSION from Maven Central"
     mkdir -p "$HERE/.stack"
     rm -rf "$KAFKA_LIBS.part"
     for attempt in 1 2 3; do
@@ -112,7 +112,7 @@ fetch_moto() {
   exec 8<"$HERE/pom.xml"
   flock 8
   if [[ ! -f $MOTO/complete ]]; then
-    say "downloading moto $MOTO_VERSION from PyPI"
+    log "downloading moto $MOTO_VERSION from PyPI"
     rm -rf "$MOTO"
     python3 -m venv "$MOTO"
     "$MOTO/bin/pip" install --quiet --disable-pip-version-check \

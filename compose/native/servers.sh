@@ -2,7 +2,7 @@
 # The servers of `compose/stack`, and the processes that they are.
 
 # When a process began, in ticks since boot: with its id, that names it and no other.
-began() {
+process_start_time() {
   local stat
   { read -r stat <"/proc/$1/stat"; } 2>/dev/null || return 1
   read -ra stat <<<"${stat##*) }"
@@ -12,11 +12,11 @@ began() {
 boot_id() { cat /proc/sys/kernel/random/boot_id; }
 
 # Sets PID if the service's process is still the one that was started here.
-runs() {
-  local began boot
+is_running() {
+  local start_time boot
   PID=
-  { read -r PID began boot <"$DIR/$1/pid"; } 2>/dev/null || return 1
-  [[ $boot == "$(boot_id)" && $began == "$(began "$PID")" ]]
+  { read -r PID start_time boot <"$DIR/$1/pid"; } 2>/dev/null || return 1
+  [[ $boot == "$(boot_id)" && $start_time == "$(process_start_time "$PID")" ]]
 }
 
 descendants() {
@@ -40,36 +40,36 @@ spawn() {
   (cd "$home" && exec setsid "$@") </dev/null >"$DIR/$name/log" 2>&1 8<&- 9<&- &
   local pid=$!
   disown "$pid"
-  echo "$pid $(began "$pid") $(boot_id)" >"$DIR/$name/pid"
+  echo "$pid $(process_start_time "$pid") $(boot_id)" >"$DIR/$name/pid"
 }
 
-await_end() {
-  local pid=$1 until=$((SECONDS + $2))
-  while began "$pid" >/dev/null; do
-    ((SECONDS < until)) || return 1
+wait_for_exit() {
+  local pid=$1 deadline=$((SECONDS + $2))
+  while process_start_time "$pid" >/dev/null; do
+    ((SECONDS < deadline)) || return 1
     sleep 0.05
   done
 }
 
 stop_service() {
   local name=$1 signal=TERM
-  runs "$name" || return 0
+  is_running "$name" || return 0
   # Postgres: no new work, end what runs, write a checkpoint.
   [[ $name != postgres ]] || signal=INT
   kill -s "$signal" "$PID" 2>/dev/null || true
-  await_end "$PID" "$STOP_SECONDS" || kill_service "$name"
+  wait_for_exit "$PID" "$STOP_SECONDS" || kill_service "$name"
   rm -f "$DIR/$name/pid"
 }
 
 kill_service() {
-  local name=$1 family segment
-  runs "$name" || return 0
-  mapfile -t family < <(descendants "$PID")
-  family+=("$PID")
-  kill -s KILL "${family[@]}" 2>/dev/null || true
+  local name=$1 pids segment
+  is_running "$name" || return 0
+  mapfile -t pids < <(descendants "$PID")
+  pids+=("$PID")
+  kill -s KILL "${pids[@]}" 2>/dev/null || true
   local pid
-  for pid in "${family[@]}"; do
-    await_end "$pid" "$STOP_SECONDS" || fail "process $pid of $name does not end"
+  for pid in "${pids[@]}"; do
+    wait_for_exit "$pid" "$STOP_SECONDS" || fail "process $pid of $name does not end"
   done
   if [[ $name == postgres ]]; then
     # What a killed Postgres leaves outside of its directory; and its lock, which would hold while
@@ -82,7 +82,7 @@ kill_service() {
 }
 
 # What the file that was given at `up` has under a name, to be added to what is there.
-more_kafka() { [[ ! -f $DIR/kafka.properties ]] || sed -n "s/^$1=/,/p" "$DIR/kafka.properties"; }
+extra_kafka_setting() { [[ ! -f $DIR/kafka.properties ]] || sed -n "s/^$1=/,/p" "$DIR/kafka.properties"; }
 
 java_kafka() { java "${KAFKA_JVM[@]}" -cp "$KAFKA_LIBS/*" "$@"; }
 
@@ -103,9 +103,9 @@ start_kafka() {
 process.roles=broker,controller
 node.id=$n
 controller.quorum.bootstrap.servers=$bootstrap
-listeners=BROKER://127.0.0.1:${KAFKA_PORTS[n]},CONTROLLER://127.0.0.1:${CONTROLLER_PORTS[n]}$(more_kafka listeners)
-advertised.listeners=BROKER://127.0.0.1:${KAFKA_PORTS[n]},CONTROLLER://127.0.0.1:${CONTROLLER_PORTS[n]}$(more_kafka listeners)
-listener.security.protocol.map=BROKER:PLAINTEXT,CONTROLLER:PLAINTEXT$(more_kafka listener.security.protocol.map)
+listeners=BROKER://127.0.0.1:${KAFKA_PORTS[n]},CONTROLLER://127.0.0.1:${CONTROLLER_PORTS[n]}$(extra_kafka_setting listeners)
+advertised.listeners=BROKER://127.0.0.1:${KAFKA_PORTS[n]},CONTROLLER://127.0.0.1:${CONTROLLER_PORTS[n]}$(extra_kafka_setting listeners)
+listener.security.protocol.map=BROKER:PLAINTEXT,CONTROLLER:PLAINTEXT$(extra_kafka_setting listener.security.protocol.map)
 inter.broker.listener.name=BROKER
 controller.listener.names=CONTROLLER
 log.dirs=$home/data
@@ -150,7 +150,7 @@ PROPERTIES
 }
 
 # The broker says so when the cluster has taken it in.
-kafka_serves() {
+kafka_is_ready() {
   port_is_open "${KAFKA_PORTS[${1#kafka-}]}" && grep -q 'Kafka Server started' "$DIR/$1/log"
 }
 
@@ -167,14 +167,14 @@ CONF
   spawn redis "$DIR/redis" redis-server "$DIR/redis/redis.conf"
 }
 
-redis_serves() { [[ $(redis-cli -h 127.0.0.1 -p "$REDIS_PORT" ping 2>/dev/null) == PONG ]]; }
+redis_is_ready() { [[ $(redis-cli -h 127.0.0.1 -p "$REDIS_PORT" ping 2>/dev/null) == PONG ]]; }
 
 start_postgres() {
-  local bin as=()
+  local bin run_as=()
   bin=$(postgres_bin)
   mkdir -p "$DIR/postgres" "$POSTGRES_HOME"
   if ((EUID == 0)); then
-    as=("${AS_POSTGRES[@]}")
+    run_as=("${AS_POSTGRES[@]}")
     chmod 755 "$DIR/postgres"
     chown postgres: "$POSTGRES_HOME"
   fi
@@ -192,10 +192,10 @@ start_postgres() {
     exec "$2/postgres" -D "$1/data" -c listen_addresses=127.0.0.1 -c port="$3" \
       -c unix_socket_directories= -c dynamic_shared_memory_type=mmap -c max_connections=400 -c fsync="$4"'
   PGPASSWORD=$POSTGRES_PASSWORD spawn postgres "$POSTGRES_HOME" \
-    "${as[@]}" bash -c "$script" postgres "$POSTGRES_HOME" "$bin" "$POSTGRES_PORT" "${POSTGRES_FSYNC:-on}"
+    "${run_as[@]}" bash -c "$script" postgres "$POSTGRES_HOME" "$bin" "$POSTGRES_PORT" "${POSTGRES_FSYNC:-on}"
 }
 
-postgres_serves() {
+postgres_is_ready() {
   PGPASSWORD=$POSTGRES_PASSWORD PGCONNECT_TIMEOUT=2 "$(postgres_bin)/psql" -qAtX \
     -h 127.0.0.1 -p "$POSTGRES_PORT" -U usher -d usher -c 'select 1' >/dev/null 2>&1
 }
@@ -203,12 +203,12 @@ postgres_serves() {
 start_service() { "start_${1%%-*}" "$1"; }
 
 await_service() {
-  local name=$1 until=$((SECONDS + START_SECONDS))
-  until "${name%%-*}_serves" "$name"; do
-    if ! runs "$name"; then
+  local name=$1 deadline=$((SECONDS + START_SECONDS))
+  until "${name%%-*}_is_ready" "$name"; do
+    if ! is_running "$name"; then
       show_log "$name"
       fail "$name ended while it started"
-    elif ((SECONDS >= until)); then
+    elif ((SECONDS >= deadline)); then
       show_log "$name"
       fail "$name does not serve after $START_SECONDS s"
     fi
@@ -217,6 +217,6 @@ await_service() {
 }
 
 show_log() {
-  say "the end of $DIR/$1/log:"
+  log "the end of $DIR/$1/log:"
   tail -n 25 "$DIR/$1/log" >&2 || true
 }

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The directory in which a stack of `compose/stack` keeps its data, its layout and its ports.
 
-PORTS_TAKEN=${TMPDIR:-/tmp}/usher-ports.$UID
+PORT_CLAIMS_DIR=${TMPDIR:-/tmp}/usher-ports.$UID
 
 # The directory is its own lock: whoever changes the stack holds it.
 lock() {
@@ -15,20 +15,20 @@ lock() {
 unlock() { exec 9<&-; }
 
 # `layout` marks a directory as a stack's: without it nothing there is ever removed.
-exists() { [[ -f $DIR/layout ]]; }
-load() {
-  exists || fail "there is no stack in $DIR"
+stack_exists() { [[ -f $DIR/layout ]]; }
+load_layout() {
+  stack_exists || fail "there is no stack in $DIR"
   # shellcheck source=/dev/null
   . "$DIR/layout"
 }
-has() { [[ ,$SERVERS, == *,$1,* ]]; }
+has_server() { [[ ,$SERVERS, == *,$1,* ]]; }
 services() {
   local n
-  if has kafka; then
+  if has_server kafka; then
     for ((n = 1; n <= BROKERS; n++)); do echo "kafka-$n"; done
   fi
-  if has redis; then echo redis; fi
-  if has postgres; then echo postgres; fi
+  if has_server redis; then echo redis; fi
+  if has_server postgres; then echo postgres; fi
 }
 
 port_is_open() { (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
@@ -51,8 +51,8 @@ port_range() {
 # A port is a stack's for as long as its directory is there, also while its server is down: a link
 # named after the port says whose it is.
 claim_port() {
-  local link=$PORTS_TAKEN/$1
-  mkdir -p "$PORTS_TAKEN"
+  local link=$PORT_CLAIMS_DIR/$1
+  mkdir -p "$PORT_CLAIMS_DIR"
   [[ ! -L $link || -e $link ]] || rm -f "$link"
   ln -s "$DIR" "$link" 2>/dev/null
 }
@@ -78,10 +78,10 @@ kafka_uuid() {
   echo "$id"
 }
 
-lay_out() {
+create_layout() {
   local name ports n
   for name in kafka-1 kafka-2 kafka-3 redis postgres env; do
-    [[ ! -e $DIR/$name ]] || misused "$DIR/$name is not a stack's; choose another USHER_STACK_DIR"
+    [[ ! -e $DIR/$name ]] || usage_error "$DIR/$name is not a stack's; choose another USHER_STACK_DIR"
   done
   BROKERS=$1
   read -ra ports < <(free_ports $((2 * BROKERS + 2)))
@@ -104,9 +104,9 @@ lay_out() {
   (
     umask 077
     {
-      ! has kafka || printf 'export USHER_KAFKA__BROKERS=%q\n' "$brokers"
-      ! has redis || printf 'export USHER_REDIS__URL=%q\n' "redis://127.0.0.1:$REDIS_PORT/0"
-      ! has postgres || printf 'export USHER_POSTGRES__URL=%q\n' \
+      ! has_server kafka || printf 'export USHER_KAFKA__BROKERS=%q\n' "$brokers"
+      ! has_server redis || printf 'export USHER_REDIS__URL=%q\n' "redis://127.0.0.1:$REDIS_PORT/0"
+      ! has_server postgres || printf 'export USHER_POSTGRES__URL=%q\n' \
         "postgres://usher:$POSTGRES_PASSWORD@127.0.0.1:$POSTGRES_PORT/usher"
       printf 'export USHER_STACK=%q\n' "$SELF"
       printf 'export USHER_STACK_DIR=%q\n' "$DIR"
