@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from workspace import shared
+from workspace import shared_workspace
 
 
 @dataclass(frozen=True)
@@ -61,14 +61,14 @@ def as_list(value: Any) -> list[Any]:
 @cache
 def terraform_test(folder: str) -> dict[str, Root]:
     """Runs a folder's tests, and returns the state after each run. Fails if a run does."""
-    shared().run(folder, "init", "-backend=false")
-    done = shared().terraform(folder, "test", "-json", "-verbose")
-    messages = [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")]
+    shared_workspace().run(folder, "init", "-backend=false")
+    result = shared_workspace().terraform(folder, "test", "-json", "-verbose")
+    messages = [json.loads(line) for line in result.stdout.splitlines() if line.startswith("{")]
     results = [it["test_run"]["status"] for it in messages if it.get("test_run", {}).get("progress") == "complete"]
     # Not the exit code: modules/guard makes the final cleanup of prod and dr fail.
     if set(results) != {"pass"}:
         errors = [json.dumps(it.get("diagnostic", it["@message"])) for it in messages if it["@level"] == "error"]
-        raise RuntimeError("\n".join(errors) or done.stderr)
+        raise RuntimeError("\n".join(errors) or result.stderr)
     states = {it["@testrun"]: it["test_state"] for it in messages if "test_state" in it}
     return {
         run: Root(

@@ -4,14 +4,14 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from tasks import Refused, run, wait
+from tasks import DeployError, run, wait
 
 # Those who read the log first, so that they know what new writers write.
 ORDER = ("projector", "watch", "command", "query")
 # A new snapshot version replays the whole log, which can take over an hour after a year at a chain.
-SNAPSHOTS_WITHIN_S = 2 * 3600
+SNAPSHOT_TIMEOUT_S = 2 * 3600
 # What is said when a task is described, and may not be when one is registered.
-DESCRIBED_ONLY = {
+READ_ONLY_FIELDS = {
     "taskDefinitionArn",
     "revision",
     "status",
@@ -28,10 +28,10 @@ def release(
 ) -> None:
     """Releases `image` with the newest settings. `counts` also sets the number of instances."""
     migrate, *_ = services(ecs, cluster, "migrate", *ORDER)
-    say(f"{cluster}: {image}")
-    definition = define(ecs, f"{cluster}-migrate", image)
+    log_progress(f"{cluster}: {image}")
+    definition = register_definition(ecs, f"{cluster}-migrate", image)
     run(ecs, migrate, definition)
-    say("topics and tables are up to date")
+    log_progress("topics and tables are up to date")
     # It runs no task by itself. `infra/run` begins with what it has.
     ecs.update_service(cluster=cluster, service="migrate", taskDefinition=definition)
     if snapshots:
@@ -44,25 +44,25 @@ def build_snapshots(ecs: Any, cluster: str, image: str) -> None:
     """Builds the image's snapshots if they are missing. Otherwise each new `command` would replay the whole log."""
     [command] = services(ecs, cluster, "command")
     try:
-        run(ecs, command, define(ecs, f"{cluster}-command", image), ["snapshot"], SNAPSHOTS_WITHIN_S)
-    except Refused as error:
-        raise Refused(f"{error}. Release again to continue building, or add --skip-snapshots") from error
-    say("snapshots are up to date")
+        run(ecs, command, register_definition(ecs, f"{cluster}-command", image), ["snapshot"], SNAPSHOT_TIMEOUT_S)
+    except DeployError as error:
+        raise DeployError(f"{error}. Release again to continue building, or add --skip-snapshots") from error
+    log_progress("snapshots are up to date")
 
 
 def update(ecs: Any, cluster: str, name: str, image: str, **changes: int) -> None:
     """Rolls out one service, and waits for the result."""
-    definition = define(ecs, f"{cluster}-{name}", image)
+    definition = register_definition(ecs, f"{cluster}-{name}", image)
     ecs.update_service(cluster=cluster, service=name, taskDefinition=definition, **changes)
     wait(partial(_rolled_out, ecs, cluster, name, definition), name)
-    say(f"{name} is released")
+    log_progress(f"{name} is released")
 
 
 def services(ecs: Any, cluster: str, *names: str) -> list[Any]:
     """Describes these services, in this order."""
     found = {it["serviceName"]: it for it in ecs.describe_services(cluster=cluster, services=list(names))["services"]}
     if missing := [name for name in names if name not in found]:
-        raise Refused(f"{cluster} has no service {', '.join(missing)}: has Terraform been applied?")
+        raise DeployError(f"{cluster} has no service {', '.join(missing)}: has Terraform been applied?")
     return [found[name] for name in names]
 
 
@@ -78,14 +78,14 @@ def container_of(ecs: Any, service: Any) -> Any:
     return next(it for it in definition["containerDefinitions"] if it["name"] == "usher")
 
 
-def define(ecs: Any, family: str, image: str) -> str:
+def register_definition(ecs: Any, family: str, image: str) -> str:
     """The family's newest definition, which has the newest settings, with this image."""
     definition = ecs.describe_task_definition(taskDefinition=family)["taskDefinition"]
     for container in definition["containerDefinitions"]:
         if container["name"] == "usher":
             container["image"] = image
-    known = {key: value for key, value in definition.items() if key not in DESCRIBED_ONLY}
-    return str(ecs.register_task_definition(**known)["taskDefinition"]["taskDefinitionArn"])
+    writable_fields = {key: value for key, value in definition.items() if key not in READ_ONLY_FIELDS}
+    return str(ecs.register_task_definition(**writable_fields)["taskDefinition"]["taskDefinitionArn"])
 
 
 def _rolled_out(ecs: Any, cluster: str, name: str, definition: str) -> bool:
@@ -93,11 +93,11 @@ def _rolled_out(ecs: Any, cluster: str, name: str, definition: str) -> bool:
     for deployment in service["deployments"]:
         if deployment["taskDefinition"] == definition:
             if deployment.get("rolloutState") == "FAILED":
-                raise Refused(f"{name} did not come up, and ECS went back: {deployment.get('rolloutStateReason')}")
+                raise DeployError(f"{name} did not come up, and ECS went back: {deployment.get('rolloutStateReason')}")
             return bool(deployment.get("rolloutState") == "COMPLETED")
-    raise Refused(f"{name} was taken back, or somebody else released it")
+    raise DeployError(f"{name} was taken back, or somebody else released it")
 
 
-def say(text: str) -> None:
+def log_progress(text: str) -> None:
     """Tells whoever waits how far it is."""
     print(text, flush=True)

@@ -5,11 +5,11 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-LOOK_EVERY_S = 2.0
-WITHIN_S = 2700
+POLL_INTERVAL_S = 2.0
+TIMEOUT_S = 2700
 
 
-class Refused(Exception):
+class DeployError(Exception):
     """Why it did not work. What ran before still runs."""
 
 
@@ -19,7 +19,7 @@ def honour_aws_region() -> None:
         os.environ["AWS_DEFAULT_REGION"] = region
 
 
-def run(ecs: Any, service: Any, definition: str, command: list[str] | None = None, within_s: int = WITHIN_S) -> None:
+def run(ecs: Any, service: Any, definition: str, command: list[str] | None = None, timeout_s: int = TIMEOUT_S) -> None:
     """Runs the task where its service runs, waits for its end, and fails if it fails."""
     cluster, role = service["clusterArn"].rsplit("/", 1)[1], service["serviceName"]
     containers = [{"name": "usher", "command": command}] if command else []
@@ -31,27 +31,27 @@ def run(ecs: Any, service: Any, definition: str, command: list[str] | None = Non
         overrides={"containerOverrides": containers},
     )
     if not started["tasks"]:
-        raise Refused(f"{role} could not be started: {started['failures']}")
+        raise DeployError(f"{role} could not be started: {started['failures']}")
     task = started["tasks"][0]["taskArn"]
 
-    def ended() -> bool:
-        now = ecs.describe_tasks(cluster=cluster, tasks=[task])["tasks"][0]
-        if now["lastStatus"] != "STOPPED":
+    def has_succeeded() -> bool:
+        status = ecs.describe_tasks(cluster=cluster, tasks=[task])["tasks"][0]
+        if status["lastStatus"] != "STOPPED":
             return False
-        codes = [container.get("exitCode") for container in now["containers"] if container["name"] == "usher"]
+        codes = [container.get("exitCode") for container in status["containers"] if container["name"] == "usher"]
         if codes != [0]:
-            raise Refused(
-                f"{' '.join(command or [role])} failed: {now.get('stoppedReason')}. Its log is in /{cluster}/{role}"
+            raise DeployError(
+                f"{' '.join(command or [role])} failed: {status.get('stoppedReason')}. Its log is in /{cluster}/{role}"
             )
         return True
 
-    wait(ended, role, within_s)
+    wait(has_succeeded, role, timeout_s)
 
 
-def wait(done: Callable[[], bool], what: str, within_s: int = WITHIN_S) -> None:
+def wait(done: Callable[[], bool], what: str, timeout_s: int = TIMEOUT_S) -> None:
     """Polls until it is done, or the time is up."""
-    until = time.monotonic() + within_s
+    deadline = time.monotonic() + timeout_s
     while not done():
-        if time.monotonic() > until:
-            raise Refused(f"{what} is not done after {within_s // 60} minutes")
-        time.sleep(LOOK_EVERY_S)
+        if time.monotonic() > deadline:
+            raise DeployError(f"{what} is not done after {timeout_s // 60} minutes")
+        time.sleep(POLL_INTERVAL_S)

@@ -43,10 +43,10 @@ class Workspace:
 
     def run(self, folder: str, *arguments: str) -> str:
         """The same, and it must succeed."""
-        done = self.terraform(folder, *arguments)
-        if done.returncode:
-            raise RuntimeError(done.stderr or done.stdout)
-        return done.stdout
+        result = self.terraform(folder, *arguments)
+        if result.returncode:
+            raise RuntimeError(result.stderr or result.stdout)
+        return result.stdout
 
     def _share_provider(self, binary: str) -> None:
         """Terraform would start the provider, a binary of 1.3 GB, several times for each command."""
@@ -80,6 +80,6 @@ class Workspace:
 
 
 @cache
-def shared() -> Workspace:
+def shared_workspace() -> Workspace:
     """The workspace for mocked runs."""
     return Workspace()

@@ -16,19 +16,19 @@ Value = dict[str, str]
 DATABASE = "usher"
 # Who has the tables. Only `migrate` becomes it.
 OWNER = "usher_owner"
-CHANGES = "SELECT, INSERT, UPDATE, DELETE, TRUNCATE"
+READ_WRITE = "SELECT, INSERT, UPDATE, DELETE, TRUNCATE"
 # By schema: what each role does with the tables there.
-RIGHTS = {
-    "public": {"projector": CHANGES, "query": "SELECT"},
-    "analytics": {"projector": CHANGES, "query": "SELECT"},
-    "usher_webhooks": {"projector": CHANGES, "query": "SELECT", "command": "SELECT, UPDATE"},
-    "usher_staff": {"command": CHANGES, "projector": "SELECT", "query": "SELECT"},
-    "usher_subjects": {"command": CHANGES},
-    "usher_snapshots": {"command": CHANGES},
+PRIVILEGES = {
+    "public": {"projector": READ_WRITE, "query": "SELECT"},
+    "analytics": {"projector": READ_WRITE, "query": "SELECT"},
+    "usher_webhooks": {"projector": READ_WRITE, "query": "SELECT", "command": "SELECT, UPDATE"},
+    "usher_staff": {"command": READ_WRITE, "projector": "SELECT", "query": "SELECT"},
+    "usher_subjects": {"command": READ_WRITE},
+    "usher_snapshots": {"command": READ_WRITE},
 }
 ROLES = ("command", "projector", "query")
 # The first version in which who cleans a table up need not own it.
-MAY_MAINTAIN = 170000
+MAINTAIN_SINCE_VERSION = 170000
 
 
 class Logins:
@@ -49,9 +49,9 @@ class Logins:
             connection.run("BEGIN")
             # Two functions at once would both find no role.
             connection.run("SELECT pg_advisory_xact_lock(hashtext('usher logins'))")
-            _set_rights(connection)
+            _grant_privileges(connection)
             login, owner = identifier(value["username"]), identifier(OWNER)
-            _make(connection, value["username"], "LOGIN")
+            _ensure_role(connection, value["username"], "LOGIN")
             connection.run(f"ALTER ROLE {login} PASSWORD {literal(value['password'])}")
             if role == "migrate":
                 connection.run(f"GRANT {owner} TO {login}")
@@ -70,25 +70,29 @@ class Logins:
         connection.close()
 
 
-def _set_rights(connection: Connection) -> None:
+def _grant_privileges(connection: Connection) -> None:
     owner = identifier(OWNER)
-    _make(connection, OWNER, "CREATEROLE")
+    _ensure_role(connection, OWNER, "CREATEROLE")
     connection.run(f"GRANT {owner} TO CURRENT_USER")
     connection.run(f"GRANT CREATE ON DATABASE {identifier(DATABASE)} TO {owner}")
     connection.run(f"GRANT CREATE, USAGE ON SCHEMA public TO {owner}")
     for role in ROLES:
-        _make(connection, f"usher_{role}", "")
+        _ensure_role(connection, f"usher_{role}", "")
     [[version]] = connection.run("SELECT current_setting('server_version_num')::int")
-    for schema, roles in RIGHTS.items():
+    for schema, roles in PRIVILEGES.items():
         if schema != "public":
             connection.run(f"CREATE SCHEMA IF NOT EXISTS {identifier(schema)} AUTHORIZATION {owner}")
-        for role, rights in roles.items():
-            where, who = identifier(schema), identifier(f"usher_{role}")
-            given = f"{rights}, MAINTAIN" if rights == CHANGES and version >= MAY_MAINTAIN else rights
-            connection.run(f"GRANT USAGE ON SCHEMA {where} TO {who}")
-            connection.run(f"GRANT {given} ON ALL TABLES IN SCHEMA {where} TO {who}")
+        for role, privileges in roles.items():
+            target, grantee = identifier(schema), identifier(f"usher_{role}")
+            granted = (
+                f"{privileges}, MAINTAIN"
+                if privileges == READ_WRITE and version >= MAINTAIN_SINCE_VERSION
+                else privileges
+            )
+            connection.run(f"GRANT USAGE ON SCHEMA {target} TO {grantee}")
+            connection.run(f"GRANT {granted} ON ALL TABLES IN SCHEMA {target} TO {grantee}")
             connection.run(
-                f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {where} GRANT {given} ON TABLES TO {who}"
+                f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {target} GRANT {granted} ON TABLES TO {grantee}"
             )
 
 
@@ -113,7 +117,7 @@ def _let_analyst_sign_in_by_iam(connection: Connection) -> None:
     connection.run("GRANT usher_analyst, rds_iam TO usher_analyst_iam")
 
 
-def _make(connection: Connection, role: str, options: str) -> None:
+def _ensure_role(connection: Connection, role: str, options: str) -> None:
     if not connection.run("SELECT 1 FROM pg_roles WHERE rolname = :role", role=role):
         connection.run(f"CREATE ROLE {identifier(role)} {options}")
 

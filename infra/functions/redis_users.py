@@ -9,7 +9,7 @@ import boto3
 Value = dict[str, str]
 
 # A change takes about four minutes. Two waits must fit into the function's timeout of 15 minutes.
-WAIT_S = 420
+TIMEOUT_S = 420
 
 
 class Passwords:
@@ -35,8 +35,8 @@ class Passwords:
 
 
 def _wait_until_active(user: str) -> None:
-    cache, until = boto3.client("elasticache"), time.monotonic() + WAIT_S
+    cache, deadline = boto3.client("elasticache"), time.monotonic() + TIMEOUT_S
     while cache.describe_users(UserId=user)["Users"][0]["Status"] != "active":
-        if time.monotonic() > until:
-            raise TimeoutError(f"{user} is still being changed after {WAIT_S} s")
+        if time.monotonic() > deadline:
+            raise TimeoutError(f"{user} is still being changed after {TIMEOUT_S} s")
         time.sleep(5)

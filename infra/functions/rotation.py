@@ -54,11 +54,11 @@ def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
     described = manager.describe_secret(SecretId=arn)
     name, stages = described["Name"], described.get("VersionIdsToStages", {})
     role, kind = name.removeprefix(os.environ["NAME"] + "/").split("/")
-    work = KINDS[kind]
+    rotator = KINDS[kind]
     if "begin" in event:
         if not any("AWSCURRENT" in names for names in stages.values()):
-            value = work.new(role, {})
-            work.install(role, value, {})
+            value = rotator.new(role, {})
+            rotator.install(role, value, {})
             manager.put_secret_value(SecretId=arn, SecretString=json.dumps(value))
             log.info("%s has its first value", name)
         return {"secret": name}
@@ -72,16 +72,16 @@ def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
             try:
                 _read(manager, arn, VersionId=version)
             except manager.exceptions.ResourceNotFoundException:
-                new = json.dumps(work.new(role, old))
+                new = json.dumps(rotator.new(role, old))
                 manager.put_secret_value(
                     SecretId=arn, ClientRequestToken=version, SecretString=new, VersionStages=["AWSPENDING"]
                 )
         case "setSecret":
-            work.install(role, _read(manager, arn, VersionId=version), old)
+            rotator.install(role, _read(manager, arn, VersionId=version), old)
         case "testSecret":
-            work.check(_read(manager, arn, VersionId=version))
+            rotator.check(_read(manager, arn, VersionId=version))
         case "finishSecret":
-            current = next(known for known, names in stages.items() if "AWSCURRENT" in names)
+            current = next(version_id for version_id, names in stages.items() if "AWSCURRENT" in names)
             manager.update_secret_version_stage(
                 SecretId=arn, VersionStage="AWSCURRENT", MoveToVersionId=version, RemoveFromVersionId=current
             )
@@ -91,6 +91,6 @@ def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
     return {"secret": name}
 
 
-def _read(manager: Any, arn: str, **which: str) -> Value:
-    value: Value = json.loads(manager.get_secret_value(SecretId=arn, **which)["SecretString"])
+def _read(manager: Any, arn: str, **selector: str) -> Value:
+    value: Value = json.loads(manager.get_secret_value(SecretId=arn, **selector)["SecretString"])
     return value

@@ -16,18 +16,18 @@ def handler(event: Mapping[str, str], _context: object) -> dict[str, str]:
     counts: dict[str, int] = json.loads(os.environ["COUNTS"])
     match event.get("act"):
         case "sleep":
-            _run(dict.fromkeys(counts, 0))
-            found = _database("available", "stop_db_instance")
+            _scale_services(dict.fromkeys(counts, 0))
+            found = _call_database_if("available", "stop_db_instance")
         case "wake":
             # Services wait for a database that is still starting.
-            found = _database("stopped", "start_db_instance")
-            _run(counts)
-        case act:
-            raise ValueError(f"`act` is sleep or wake, not {act}")
+            found = _call_database_if("stopped", "start_db_instance")
+            _scale_services(counts)
+        case action:
+            raise ValueError(f"`act` is sleep or wake, not {action}")
     return {"did": event["act"], "database": found}
 
 
-def _run(counts: Mapping[str, int]) -> None:
+def _scale_services(counts: Mapping[str, int]) -> None:
     """Scaling would wake a service again that is asleep, so its limits go first."""
     cluster = os.environ["CLUSTER"]
     scaling, services = boto3.client("application-autoscaling"), boto3.client("ecs")
@@ -50,13 +50,13 @@ def _run(counts: Mapping[str, int]) -> None:
     log.info("instances in %s: %s", cluster, counts)
 
 
-def _database(state: str, act: str) -> str:
+def _call_database_if(state: str, action: str) -> str:
     """Only a database that is in `state` can do it."""
     name, databases = os.environ["DATABASE"], boto3.client("rds")
     found = databases.describe_db_instances(DBInstanceIdentifier=name)["DBInstances"][0]["DBInstanceStatus"]
     if found == state:
-        getattr(databases, act)(DBInstanceIdentifier=name)
-        log.info("%s: %s", name, act)
+        getattr(databases, action)(DBInstanceIdentifier=name)
+        log.info("%s: %s", name, action)
     else:
         log.info("%s is %s already, or on its way", name, found)
     return found

@@ -20,22 +20,28 @@ from servers import Postgres, Redis, load_balancer
 from visitors import request
 
 BINARY = os.environ.get("USHER_BINARY", str(Path(__file__).parents[2] / "target/debug/usher"))
-SERVING = ("projector", "watch", "command", "query")
+LONG_RUNNING_ROLES = ("projector", "watch", "command", "query")
 
 
 class Deployment:
     """The servers and secrets of an applied root. Its roles are started separately."""
 
-    def __init__(self, cleanup: ExitStack, made: Root, postgres: Postgres, brokers: str, folder: Path) -> None:
+    def __init__(self, cleanup: ExitStack, tf_state: Root, postgres: Postgres, brokers: str, folder: Path) -> None:
         folder.mkdir(exist_ok=True)
-        self.cleanup, self.made, self.postgres, self.brokers, self.folder = cleanup, made, postgres, brokers, folder
-        self.containers = dict(made.containers())
-        self.name: str = made.one("aws_msk_cluster")["cluster_name"]
+        self.cleanup, self.tf_state, self.postgres, self.brokers, self.folder = (
+            cleanup,
+            tf_state,
+            postgres,
+            brokers,
+            folder,
+        )
+        self.containers = dict(tf_state.containers())
+        self.name: str = tf_state.one("aws_msk_cluster")["cluster_name"]
         self.region: str = self.setting("USHER_KAFKA__REGION")
-        self.ports = {role: free_port() for role in SERVING}
-        self.redis = Redis(cleanup, made, folder)
-        self.url = load_balancer(cleanup, made, self.ports, folder)
-        self.secret_names = {it.values["arn"]: it.values["name"] for it in made.all("aws_secretsmanager_secret")}
+        self.ports = {role: free_port() for role in LONG_RUNNING_ROLES}
+        self.redis = Redis(cleanup, tf_state, folder)
+        self.url = load_balancer(cleanup, tf_state, self.ports, folder)
+        self.secret_names = {it.values["arn"]: it.values["name"] for it in tf_state.all("aws_secretsmanager_secret")}
         self._create_secrets()
 
     def setting(self, name: str) -> str:
@@ -53,14 +59,14 @@ class Deployment:
     def start_all(self) -> list[Process]:
         migrate = self.start("migrate")
         assert migrate.child.wait() == 0, migrate.log.read_text()
-        processes = {role: self.start(role) for role in SERVING}
+        processes = {role: self.start(role) for role in LONG_RUNNING_ROLES}
         for role, process in processes.items():
             process.until(lambda role=role: self.is_healthy(role), f"{role} to be healthy")  # type: ignore[misc]
         return list(processes.values())
 
     def is_healthy(self, role: str) -> bool:
         """Whether the role passes its target group's health check, or is ready if it has none."""
-        groups = {it.values["name"]: it.values["health_check"][0] for it in self.made.all("aws_lb_target_group")}
+        groups = {it.values["name"]: it.values["health_check"][0] for it in self.tf_state.all("aws_lb_target_group")}
         check = groups.get(f"{self.name}-{role}", {"path": "/health/ready", "matcher": "200"})
         if not is_listening(self.ports[role]):
             return False
@@ -84,8 +90,8 @@ class Deployment:
             # No Datadog agent runs here.
             "USHER_TRACE__OTLP_ENDPOINT": "",
         }
-        machine = {key: value for key, value in os.environ.items() if key.startswith("AWS_") or key == "PATH"}
-        return machine | {"AWS_REGION": self.region} | {key: local.get(key, value) for key, value in settings.items()}
+        inherited = {key: value for key, value in os.environ.items() if key.startswith("AWS_") or key == "PATH"}
+        return inherited | {"AWS_REGION": self.region} | {key: local.get(key, value) for key, value in settings.items()}
 
     def _create_secrets(self) -> None:
         manager = boto3.client("secretsmanager", region_name=self.region)
@@ -97,7 +103,7 @@ class Deployment:
             "AWS_DEFAULT_REGION": self.region,
         }
         with mock.patch.dict(os.environ, function), mock.patch.object(boto3, "DEFAULT_SESSION", None):
-            for secret in (it.values for it in self.made.all("aws_secretsmanager_secret")):
+            for secret in (it.values for it in self.tf_state.all("aws_secretsmanager_secret")):
                 _, role, kind = secret["name"].split("/")
                 value = rotation.KINDS[kind].new(role, {})
                 if kind == "redis":

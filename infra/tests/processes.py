@@ -9,7 +9,7 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import Any
 
-WITHIN_S = 120
+TIMEOUT_S = 120
 
 
 # Below the ports of `compose/stack` and those that the system assigns, so that nothing takes one before it is used.
@@ -30,7 +30,7 @@ def is_listening(port: int) -> bool:
 
 
 def until(condition: Callable[[], object], what: str) -> None:
-    deadline = time.monotonic() + WITHIN_S
+    deadline = time.monotonic() + TIMEOUT_S
     while not condition():
         assert time.monotonic() < deadline, f"timed out waiting for {what}"
         time.sleep(0.1)
@@ -52,8 +52,8 @@ class Process:
     def until(self, condition: Callable[[], object], what: str) -> None:
         """Waits for the condition, and fails with the log if the process ends first."""
 
-        def holds() -> object:
+        def check() -> object:
             assert self.child.poll() is None, self.log.read_text()
             return condition()
 
-        until(holds, f"{what} (see {self.log})")
+        until(check, f"{what} (see {self.log})")

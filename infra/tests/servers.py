@@ -68,20 +68,22 @@ class Postgres:
         return self.home / "conda/bin"
 
     def _run(self, program: str, *arguments: str) -> None:
-        done = subprocess.run(
+        result = subprocess.run(
             [self.bin / program, *arguments], cwd=self.home, capture_output=True, check=False, **UNPRIVILEGED
         )
-        assert done.returncode == 0, done.stderr
+        assert result.returncode == 0, result.stderr
 
 
 class Redis:
     """Redis with ElastiCache's parameters."""
 
-    def __init__(self, cleanup: ExitStack, made: Root, folder: Path) -> None:
+    def __init__(self, cleanup: ExitStack, tf_state: Root, folder: Path) -> None:
         self.port = free_port()
-        self.rights = {it.values["user_name"]: it.values["access_string"] for it in made.all("aws_elasticache_user")}
+        self.rights = {
+            it.values["user_name"]: it.values["access_string"] for it in tf_state.all("aws_elasticache_user")
+        }
         command = ["redis-server", "--bind", "127.0.0.1", "--port", str(self.port), "--save", "", "--maxmemory", "1gb"]
-        for parameter in made.one("aws_elasticache_parameter_group")["parameter"]:
+        for parameter in tf_state.one("aws_elasticache_parameter_group")["parameter"]:
             command += [f"--{parameter['name']}", parameter["value"]]
         Process(cleanup, folder / "redis.log", command, cwd=folder).until(lambda: is_listening(self.port), "Redis")
 
@@ -90,15 +92,15 @@ class Redis:
         assert subprocess.check_output(["redis-cli", "-p", str(self.port), *command], text=True) == "OK\n"
 
 
-def load_balancer(cleanup: ExitStack, made: Root, ports: dict[str, int], folder: Path) -> str:
+def load_balancer(cleanup: ExitStack, tf_state: Root, ports: dict[str, int], folder: Path) -> str:
     """Starts Caddy with the listener's rules, and returns its URL. `ports` are the services' local ports."""
     upstreams = {
         target["target_group_arn"]: ports[service.values["name"]]
-        for service in made.all("aws_ecs_service")
+        for service in tf_state.all("aws_ecs_service")
         for target in service.values["load_balancer"]
     }
     forwarded_for = "{http.request.header.X-Forwarded-For}"
-    if made.one("aws_lb")["xff_header_processing_mode"] != "preserve":
+    if tf_state.one("aws_lb")["xff_header_processing_mode"] != "preserve":
         forwarded_for += ", 198.51.100.7"  # CloudFront's address
 
     def handler(action: dict[str, Any]) -> str:
@@ -108,7 +110,7 @@ def load_balancer(cleanup: ExitStack, made: Root, ports: dict[str, int], folder:
         return f'reverse_proxy 127.0.0.1:{upstream} {{\nheader_up X-Forwarded-For "{forwarded_for}"\n}}'
 
     matchers, handlers = [], []
-    for rule in sorted((it.values for it in made.all("aws_lb_listener_rule")), key=lambda it: it["priority"]):
+    for rule in sorted((it.values for it in tf_state.all("aws_lb_listener_rule")), key=lambda it: it["priority"]):
         matchers.append(f"@rule{rule['priority']} {{")
         for condition in rule["condition"]:
             matchers += [f"method {' '.join(it['values'])}" for it in condition["http_request_method"]]
@@ -117,7 +119,7 @@ def load_balancer(cleanup: ExitStack, made: Root, ports: dict[str, int], folder:
                 matchers.append("path_regexp " + patterns.replace("\\Z", "$"))
         matchers.append("}")
         handlers.append(f"route @rule{rule['priority']} {{\n{handler(rule['action'][0])}\n}}")
-    handlers.append(handler(made.one("aws_lb_listener")["default_action"][0]))
+    handlers.append(handler(tf_state.one("aws_lb_listener")["default_action"][0]))
     port = free_port()
     site = [f"http://:{port} {{", "bind 127.0.0.1", *matchers, "route {", *handlers, "}", "}"]
     (folder / "Caddyfile").write_text("\n".join(["{", "admin off", "}", *site]))

@@ -41,10 +41,10 @@ def test_there_are_never_fewer_or_more_instances_than_the_limits_say() -> None:
 
 
 def test_a_line_stands_still_when_people_wait_there_is_room_and_nobody_is_let_in() -> None:
-    assert ahead.stands_still(opening(-30, "open", waiting=10))
-    assert not ahead.stands_still(opening(-30, "paused", waiting=10))
-    assert not ahead.stands_still(opening(-30, "open", waiting=10, inside=200))
-    assert not ahead.stands_still(opening(-30, "open"))
+    assert ahead.is_stalled(opening(-30, "open", waiting=10))
+    assert not ahead.is_stalled(opening(-30, "paused", waiting=10))
+    assert not ahead.is_stalled(opening(-30, "open", waiting=10, inside=200))
+    assert not ahead.is_stalled(opening(-30, "open"))
 
 
 @pytest.fixture
@@ -73,19 +73,19 @@ def usher() -> Iterator[str]:
     server.shutdown()
 
 
-def settings(monkeypatch: pytest.MonkeyPatch, url: str) -> None:
+def set_environment(monkeypatch: pytest.MonkeyPatch, url: str) -> None:
     for key, value in {"OPENINGS": url, "CLUSTER": "usher-prod", "NAME": "usher-prod"}.items():
         monkeypatch.setenv(key, value)
     monkeypatch.setenv("LIMITS", json.dumps(LIMITS))
     monkeypatch.setenv("EXPECTED", json.dumps({"default": 150_000}))
 
 
-def least() -> int:
+def min_capacity() -> int:
     scaling = boto3.client("application-autoscaling")
     return int(scaling.describe_scalable_targets(ServiceNamespace="ecs")["ScalableTargets"][0]["MinCapacity"])
 
 
-def scalable(aws: str) -> None:
+def register_scalable_service(aws: str) -> None:
     assert aws
     ecs = boto3.client("ecs")
     ecs.create_cluster(clusterName="usher-prod")
@@ -105,19 +105,19 @@ def scalable(aws: str) -> None:
 def test_the_fewest_instances_follow_all_openings(
     aws: str, usher: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    scalable(aws)
-    settings(monkeypatch, usher)
+    register_scalable_service(aws)
+    set_environment(monkeypatch, usher)
     assert ahead.handler({}, None) == {"query": 5}
-    assert least() == 5
-    told = json.loads(capsys.readouterr().out)
-    assert (told["Visitors"], told["LinesThatStandStill"], told["Environment"]) == (250_000, 1, "usher-prod")
+    assert min_capacity() == 5
+    metrics = json.loads(capsys.readouterr().out)
+    assert (metrics["Visitors"], metrics["LinesThatStandStill"], metrics["Environment"]) == (250_000, 1, "usher-prod")
 
 
 def test_an_usher_that_does_not_answer_keeps_its_instances_and_fails_the_function(
     aws: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    scalable(aws)
-    settings(monkeypatch, f"http://127.0.0.1:{free_port()}/v1/openings")
+    register_scalable_service(aws)
+    set_environment(monkeypatch, f"http://127.0.0.1:{free_port()}/v1/openings")
     with pytest.raises(OSError, match="refused"):
         ahead.handler({}, None)
-    assert least() == 2
+    assert min_capacity() == 2

@@ -17,7 +17,7 @@ import pytest
 import server_logs
 
 from applied import root
-from workspace import shared
+from workspace import shared_workspace
 
 
 def alarms() -> dict[str, dict[str, Any]]:
@@ -35,9 +35,9 @@ def test_a_total_outage_raises_alarms() -> None:
 
 
 def test_refused_event_streams_do_not_roll_a_release_back() -> None:
-    made = root("prod")
-    [streams] = [it.values for it in made.all("aws_lb_listener_rule") if "/updates" in json.dumps(it.values)]
-    [query] = [it.values for it in made.all("aws_ecs_service") if it.values["name"] == "query"]
+    tf_state = root("prod")
+    [streams] = [it.values for it in tf_state.all("aws_lb_listener_rule") if "/updates" in json.dumps(it.values)]
+    [query] = [it.values for it in tf_state.all("aws_ecs_service") if it.values["name"] == "query"]
     assert query["alarms"][0]["alarm_names"] == ["usher-prod-failed-requests"]
     metrics = [metric for it in alarms()["failed-requests"]["metric_query"] for metric in it["metric"]]
     assert {metric["dimensions"]["TargetGroup"].split("/")[1] for metric in metrics} == {"command", "query"}
@@ -46,7 +46,7 @@ def test_refused_event_streams_do_not_roll_a_release_back() -> None:
 
 @pytest.fixture
 def monitors() -> list[dict[str, Any]]:
-    if not shared().has_datadog:
+    if not shared_workspace().has_datadog:
         pytest.skip("Datadog's provider could not be downloaded")
     return [it.values for it in root("prod").all("datadog_monitor")]
 
@@ -59,8 +59,8 @@ def test_monitors_use_metrics_that_are_collected(monitors: list[dict[str, Any]])
             collected |= set(instance["metrics"][0].values())
     queries = [it["query"] for it in monitors]
     queries += [it.values["dashboard"] for it in root("prod").all("datadog_dashboard_json")]
-    asked = {name for query in queries for name in re.findall(r"\busher\.([a-z_]+)", query)}
-    assert "queues_stalled" in asked and asked <= collected
+    queried = {name for query in queries for name in re.findall(r"\busher\.([a-z_]+)", query)}
+    assert "queues_stalled" in queried and queried <= collected
 
 
 def test_monitors_wait_for_delayed_metrics_and_percentiles_are_enabled(monitors: list[dict[str, Any]]) -> None:
@@ -92,7 +92,7 @@ def received(aws: str, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[tuple[s
 
 
 def test_stalled_queues_are_sent_to_datadog(received: list[tuple[str, Any]]) -> None:
-    ahead._tell(5000, 1, datetime.fromtimestamp(60, UTC))  # noqa: SLF001
+    ahead._publish_metrics(5000, 1, datetime.fromtimestamp(60, UTC))  # noqa: SLF001
     series = {"metric": "usher.queues_stalled", "points": [{"timestamp": 60, "value": 1}], "tags": ["env:usher-prod"]}
     assert received == [("/api.datadoghq.eu/series", {"series": [series]})]
 

@@ -21,7 +21,7 @@ from deployment import BINARY
 from processes import free_port
 
 COMPOSE = Path(__file__).parents[2] / "compose"
-WITHIN_S = 60
+TIMEOUT_S = 60
 
 
 def panels() -> list[Any]:
@@ -43,16 +43,16 @@ def rules() -> list[Any]:
 
 
 def get(url: str) -> Any:
-    with urllib.request.urlopen(url, timeout=10) as answer:
-        return json.load(answer)
+    with urllib.request.urlopen(url, timeout=10) as response:
+        return json.load(response)
 
 
 @pytest.fixture(scope="module")
 def prometheus(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """Prometheus with compose's alarms, over an usher, a Redis and a Postgres that run."""
     folder = tmp_path_factory.mktemp("prometheus")
-    usher, redis, postgres, own = (f"127.0.0.1:{free_port()}" for _ in range(4))
-    machine = {"PATH": os.environ["PATH"]}
+    usher, redis, postgres, prometheus_address = (f"127.0.0.1:{free_port()}" for _ in range(4))
+    inherited = {"PATH": os.environ["PATH"]}
     server = os.environ["USHER_POSTGRES__URL"].replace("postgres://", "postgresql://")
     commands = [
         ([BINARY, "serve", "--sample"], {"USHER_HTTP__LISTEN": usher, "USHER_DATA__DIR": str(folder / "usher")}),
@@ -72,14 +72,14 @@ def prometheus(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
             [
                 "prometheus",
                 f"--config.file={folder}/prometheus.yml",
-                f"--web.listen-address={own}",
+                f"--web.listen-address={prometheus_address}",
                 f"--storage.tsdb.path={folder}/data",
             ],
             {},
         ),
     ]
     jobs = {"usher": usher, "redis": redis, "postgres": postgres}
-    scraped = [{"job_name": name, "static_configs": [{"targets": [where]}]} for name, where in jobs.items()]
+    scraped = [{"job_name": name, "static_configs": [{"targets": [address]}]} for name, address in jobs.items()]
     settings = {
         "global": {"scrape_interval": "1s", "evaluation_interval": "1s"},
         "rule_files": [str(COMPOSE / "prometheus/rules.yml")],
@@ -87,15 +87,15 @@ def prometheus(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     }
     # JSON is YAML, too.
     (folder / "prometheus.yml").write_text(json.dumps(settings))
-    with ExitStack() as ending, (folder / "log").open("w") as log:
+    with ExitStack() as cleanup, (folder / "log").open("w") as log:
         for command, environment in commands:
-            process = subprocess.Popen(command, env=machine | environment, stdout=log, stderr=log)
-            ending.callback(process.wait, 30)
-            ending.callback(process.terminate)
-        url = f"http://{own}/api/v1"
-        until = time.monotonic() + WITHIN_S
+            process = subprocess.Popen(command, env=inherited | environment, stdout=log, stderr=log)
+            cleanup.callback(process.wait, 30)
+            cleanup.callback(process.terminate)
+        url = f"http://{prometheus_address}/api/v1"
+        deadline = time.monotonic() + TIMEOUT_S
         while not all_are_up(url, len(jobs)):
-            assert time.monotonic() < until, (folder / "log").read_text()
+            assert time.monotonic() < deadline, (folder / "log").read_text()
             time.sleep(0.5)
         yield url
 
@@ -108,20 +108,20 @@ def all_are_up(url: str, count: int) -> bool:
     return bool(up) and int(up[0]["value"][1]) == count
 
 
-def known() -> str:
+def metric_source_lines() -> str:
     """All of usher's source that measures something: what happens seldom is not in a new process's metrics."""
     return subprocess.check_output(["git", "grep", "-h", '"usher_', "--", "*.rs"], cwd=COMPOSE.parent, text=True)
 
 
 @pytest.mark.parametrize("query", [*rules(), *(it for it in panels() if "expr" in it.values[0])])
 def test_prometheus_answers_and_knows_what_it_is_asked(prometheus: str, query: dict[str, str]) -> None:
-    asked = urllib.parse.urlencode({"query": query["expr"]})
-    assert get(f"{prometheus}/query?{asked}")["status"] == "success"
+    rendered = urllib.parse.urlencode({"query": query["expr"]})
+    assert get(f"{prometheus}/query?{rendered}")["status"] == "success"
     names = set(re.findall(r"\b(?:usher|redis|pg)_[a-z_]+", query["expr"]))
     for name in names:
         series = get(f"{prometheus}/series?{urllib.parse.urlencode({'match[]': name})}")["data"]
         measured = re.sub(r"_(bucket|count|sum)$", "", name)
-        assert series or f'"{measured}"' in known(), f"nothing measures {name}"
+        assert series or f'"{measured}"' in metric_source_lines(), f"nothing measures {name}"
 
 
 @pytest.fixture(scope="module")
@@ -135,8 +135,8 @@ def analytics() -> Iterator[Connection]:
 
     admin, name = connect("usher"), f"dashboards_{os.getpid()}"
     admin.run(f"CREATE DATABASE {name}")
-    told = {"PATH": os.environ["PATH"], "USHER_POSTGRES__URL": server._replace(path=f"/{name}").geturl()}
-    subprocess.run([BINARY, "migrate"], env=told, check=True, capture_output=True)
+    environment = {"PATH": os.environ["PATH"], "USHER_POSTGRES__URL": server._replace(path=f"/{name}").geturl()}
+    subprocess.run([BINARY, "migrate"], env=environment, check=True, capture_output=True)
     connection = connect(name)
     yield connection
     connection.close()
@@ -147,5 +147,5 @@ def analytics() -> Iterator[Connection]:
 @pytest.mark.parametrize("query", [it for it in panels() if "rawSql" in it.values[0]])
 def test_postgres_answers(analytics: Connection, query: dict[str, str]) -> None:
     # Grafana puts the page's times there.
-    asked = query["rawSql"].replace("$__timeFrom()", "now() - interval '3 hours'").replace("$__timeTo()", "now()")
-    assert isinstance(analytics.run(asked), list)
+    rendered = query["rawSql"].replace("$__timeFrom()", "now() - interval '3 hours'").replace("$__timeTo()", "now()")
+    assert isinstance(analytics.run(rendered), list)

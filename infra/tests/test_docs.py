@@ -20,11 +20,11 @@ def variables(root: str) -> dict[str, bool]:
 
 @pytest.mark.parametrize("root", ["account", "dev"])
 def test_a_file_of_variables_has_all_that_are_needed_and_no_others(root: str) -> None:
-    written = re.search(rf"cat > infra/{root}/terraform.tfvars <<EOF\n(.*?)\nEOF", PAGE, re.DOTALL)
-    assert written
-    named = set(re.findall(r"^(\w+) +=", written[1], re.MULTILINE))
-    known = variables(root)
-    assert {name for name, needed in known.items() if needed} <= named <= set(known)
+    tfvars = re.search(rf"cat > infra/{root}/terraform.tfvars <<EOF\n(.*?)\nEOF", PAGE, re.DOTALL)
+    assert tfvars
+    named = set(re.findall(r"^(\w+) +=", tfvars[1], re.MULTILINE))
+    declared = variables(root)
+    assert {name for name, needed in declared.items() if needed} <= named <= set(declared)
 
 
 def test_prod_differs_from_dev_as_the_page_says() -> None:
@@ -35,8 +35,8 @@ def test_prod_differs_from_dev_as_the_page_says() -> None:
 def test_shell_lines_are_written_right() -> None:
     for page in ("aws", "disaster-recovery"):
         for lines in re.findall(r"```sh\n(.*?)```", (INFRA.parent / f"docs/{page}.md").read_text(), re.DOTALL):
-            done = subprocess.run(["bash", "-n"], input=lines, text=True, capture_output=True, check=False)
-            assert done.returncode == 0, done.stderr
+            result = subprocess.run(["bash", "-n"], input=lines, text=True, capture_output=True, check=False)
+            assert result.returncode == 0, result.stderr
 
 
 def test_the_cost_tables_are_current() -> None:

@@ -29,25 +29,25 @@ class Ecs:
     def __init__(self, exit_code: int = 0, state: str = "COMPLETED", failing: str | None = None) -> None:
         self.real: Any = boto3.client("ecs")
         self.exit_code, self.rollout, self.failing = exit_code, state, failing
-        self.done: list[str] = []
+        self.steps: list[str] = []
         self.commands: list[list[str]] = []
         self.tasks: list[tuple[str, str, str]] = []
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.real, name)
 
-    def run_task(self, **asked: Any) -> Any:
-        definition = self.real.describe_task_definition(taskDefinition=asked["taskDefinition"])["taskDefinition"]
+    def run_task(self, **request: Any) -> Any:
+        definition = self.real.describe_task_definition(taskDefinition=request["taskDefinition"])["taskDefinition"]
         role, usher = definition["family"].removeprefix(f"{CLUSTER}-"), definition["containerDefinitions"][0]
-        commands = [it["command"] for it in asked["overrides"]["containerOverrides"]]
-        self.done.append(commands[0][0] if commands else role)
+        commands = [it["command"] for it in request["overrides"]["containerOverrides"]]
+        self.steps.append(commands[0][0] if commands else role)
         self.commands += commands
         self.tasks.append((role, usher["image"], usher["environment"][0]["value"]))
-        assert asked["networkConfiguration"]["awsvpcConfiguration"]["securityGroups"] == [f"sg-{role}"]
-        return {"tasks": [{"taskArn": asked["taskDefinition"]}], "failures": []}
+        assert request["networkConfiguration"]["awsvpcConfiguration"]["securityGroups"] == [f"sg-{role}"]
+        return {"tasks": [{"taskArn": request["taskDefinition"]}], "failures": []}
 
     def describe_tasks(self, **_: Any) -> Any:
-        exit_code = 1 if self.done[-1] == self.failing else self.exit_code
+        exit_code = 1 if self.steps[-1] == self.failing else self.exit_code
         containers = [{"name": "logs"}, {"name": "usher", "exitCode": exit_code}]
         return {
             "tasks": [
@@ -55,18 +55,18 @@ class Ecs:
             ]
         }
 
-    def update_service(self, **asked: Any) -> Any:
-        if asked["service"] != "migrate":
-            self.done.append(asked["service"])
-        return self.real.update_service(**asked)
+    def update_service(self, **request: Any) -> Any:
+        if request["service"] != "migrate":
+            self.steps.append(request["service"])
+        return self.real.update_service(**request)
 
-    def describe_services(self, **asked: Any) -> Any:
-        told = self.real.describe_services(**asked)
-        for service in told["services"]:
+    def describe_services(self, **request: Any) -> Any:
+        response = self.real.describe_services(**request)
+        for service in response["services"]:
             groups = {"securityGroups": [f"sg-{service['serviceName']}"], "subnets": ["subnet-1"]}
             service["networkConfiguration"] = {"awsvpcConfiguration": groups}
             service["deployments"] = [{"taskDefinition": service["taskDefinition"], "rolloutState": self.rollout}]
-        return told
+        return response
 
 
 @pytest.fixture(autouse=True)
@@ -92,7 +92,7 @@ def prod(aws: str) -> None:
         ecs.create_service(cluster=CLUSTER, serviceName=role, taskDefinition=f"{CLUSTER}-{role}:1", desiredCount=1)
 
 
-def runs(role: str) -> tuple[str, str, str]:
+def deployed(role: str) -> tuple[str, str, str]:
     """The images and settings of a service."""
     ecs = boto3.client("ecs")
     service = ecs.describe_services(cluster=CLUSTER, services=[role])["services"][0]
@@ -104,20 +104,20 @@ def runs(role: str) -> tuple[str, str, str]:
 def test_all_services_run_the_new_image_with_the_newest_settings() -> None:
     ecs = Ecs()
     rollout.release(ecs, CLUSTER, NEW)
-    assert ecs.done == ["migrate", "snapshot", "projector", "watch", "command", "query"]
-    assert {runs(role) for role in ("migrate", *rollout.ORDER)} == {(NEW, "new", "logs")}
+    assert ecs.steps == ["migrate", "snapshot", "projector", "watch", "command", "query"]
+    assert {deployed(role) for role in ("migrate", *rollout.ORDER)} == {(NEW, "new", "logs")}
 
 
 def test_without_an_image_what_runs_starts_again_with_newer_settings() -> None:
     rollout.release(Ecs(), CLUSTER, rollout.image_of(Ecs(), CLUSTER, "command"))
-    assert runs("command") == (OLD, "new", "logs")
+    assert deployed("command") == (OLD, "new", "logs")
 
 
 def test_no_service_is_touched_when_the_tables_fail() -> None:
     ecs = Ecs(exit_code=1)
-    with pytest.raises(tasks.Refused, match=r"migrate failed.*/usher-prod/migrate"):
+    with pytest.raises(tasks.DeployError, match=r"migrate failed.*/usher-prod/migrate"):
         rollout.release(ecs, CLUSTER, NEW)
-    assert ecs.done == ["migrate"] and runs("command") == (OLD, "old", "logs")
+    assert ecs.steps == ["migrate"] and deployed("command") == (OLD, "old", "logs")
 
 
 def test_snapshots_are_built_by_the_new_image_with_the_rights_of_command() -> None:
@@ -132,23 +132,23 @@ def test_snapshots_are_built_by_the_new_image_with_the_rights_of_command() -> No
 
 def test_no_service_is_touched_when_snapshots_fail_unless_they_are_skipped() -> None:
     ecs = Ecs(failing="snapshot")
-    with pytest.raises(tasks.Refused, match=r"snapshot failed.*/usher-prod/command.*--skip-snapshots"):
+    with pytest.raises(tasks.DeployError, match=r"snapshot failed.*/usher-prod/command.*--skip-snapshots"):
         rollout.release(ecs, CLUSTER, NEW)
-    assert ecs.done == ["migrate", "snapshot"] and runs("command") == (OLD, "old", "logs")
+    assert ecs.steps == ["migrate", "snapshot"] and deployed("command") == (OLD, "old", "logs")
     rollout.release(ecs, CLUSTER, NEW, snapshots=False)
-    assert runs("command") == (NEW, "new", "logs")
+    assert deployed("command") == (NEW, "new", "logs")
 
 
 def test_the_next_service_waits_for_one_that_does_not_come_up() -> None:
     ecs = Ecs(state="FAILED")
-    with pytest.raises(tasks.Refused, match="projector did not come up"):
+    with pytest.raises(tasks.DeployError, match="projector did not come up"):
         rollout.release(ecs, CLUSTER, NEW)
-    assert ecs.done == ["migrate", "snapshot", "projector"]
+    assert ecs.steps == ["migrate", "snapshot", "projector"]
 
 
 def test_a_cluster_without_services_is_named() -> None:
     boto3.client("ecs").create_cluster(clusterName="usher-dev")
-    with pytest.raises(tasks.Refused, match="usher-dev has no service migrate, projector, watch, command, query"):
+    with pytest.raises(tasks.DeployError, match="usher-dev has no service migrate, projector, watch, command, query"):
         rollout.release(Ecs(), "usher-dev", NEW)
 
 
@@ -157,7 +157,7 @@ def test_a_command_of_an_operator_runs_as_its_role_would() -> None:
     [service] = ecs.describe_services(cluster=CLUSTER, services=["migrate"])["services"]
     tasks.run(ecs, service, service["taskDefinition"], ["migrate", "--repair"])
     assert ecs.commands == [["migrate", "--repair"]]
-    with pytest.raises(tasks.Refused, match="migrate --repair failed"):
+    with pytest.raises(tasks.DeployError, match="migrate --repair failed"):
         tasks.run(Ecs(exit_code=2), service, service["taskDefinition"], ["migrate", "--repair"])
 
 
@@ -180,7 +180,7 @@ def test_the_standby_follows_with_the_replica_of_the_released_image(monkeypatch:
 def test_a_release_at_night_wakes_dev_and_waits_for_its_database(monkeypatch: pytest.MonkeyPatch) -> None:
     functions = boto3.client("lambda")
     monkeypatch.setattr(boto3, "client", lambda _: functions)
-    monkeypatch.setattr(tasks, "LOOK_EVERY_S", 0)
+    monkeypatch.setattr(tasks, "POLL_INTERVAL_S", 0)
     # moto needs Docker to run a function. test_sleep.py tests the function itself.
     with Stubber(functions) as responses:
         for status in ("stopping", "stopped", "starting", "available"):
@@ -199,7 +199,7 @@ def test_a_release_at_night_wakes_dev_and_waits_for_its_database(monkeypatch: py
 def test_the_scripts_work_in_the_region_that_aws_region_names(command: list[str]) -> None:
     boto3.client("ecs", region_name="eu-west-1").create_cluster(clusterName="elsewhere")
     environment = {name: value for name, value in os.environ.items() if name != "AWS_DEFAULT_REGION"}
-    done = subprocess.run(
+    result = subprocess.run(
         [sys.executable, *command],
         cwd=INFRA,
         env=environment | {"AWS_REGION": "eu-west-1"},
@@ -207,4 +207,4 @@ def test_the_scripts_work_in_the_region_that_aws_region_names(command: list[str]
         capture_output=True,
         check=False,
     )
-    assert "elsewhere has no service command" in done.stderr
+    assert "elsewhere has no service command" in result.stderr

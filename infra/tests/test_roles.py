@@ -88,7 +88,7 @@ def test_the_scaling_function_can_read_the_list_of_openings(prod: Deployment, op
     request("GET", f"{opening}?after={joined['as_of']}").json()
     openings = list(ahead._openings(f"{prod.url}/v1/openings"))  # noqa: SLF001
     assert sum(ahead.visitors(it, {"default": 0}, datetime.now(UTC)) for it in openings) > 0
-    assert not any(ahead.stands_still(it) for it in openings)
+    assert not any(ahead.is_stalled(it) for it in openings)
 
 
 def test_the_cost_model_has_the_size_of_the_waiting_room(prod: Deployment) -> None:
@@ -112,9 +112,9 @@ def test_command_may_upload_snapshots_and_other_roles_may_not_read_them(prod: De
 
 
 def test_the_brokers_accept_the_session_timeout_of_command(prod: Deployment) -> None:
-    properties = prod.made.one("aws_msk_configuration")["server_properties"]
-    least = dict(line.split("=") for line in properties.splitlines())["group.min.session.timeout.ms"]
-    assert int(least) <= int(prod.setting("USHER_KAFKA__SESSION_TIMEOUT_MS"))
+    properties = prod.tf_state.one("aws_msk_configuration")["server_properties"]
+    minimum = dict(line.split("=") for line in properties.splitlines())["group.min.session.timeout.ms"]
+    assert int(minimum) <= int(prod.setting("USHER_KAFKA__SESSION_TIMEOUT_MS"))
 
 
 def test_only_the_analyst_signs_in_with_iam(prod: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -26,13 +26,13 @@ def account(aws: str, postgres: Postgres, monkeypatch: pytest.MonkeyPatch) -> No
     """Where the servers are, and the administrator's password as RDS keeps it."""
     assert aws
     admin = {"username": "postgres", "password": postgres.password}
-    kept = boto3.client("secretsmanager").create_secret(Name="rds!db", SecretString=json.dumps(admin))
-    monkeypatch.setenv("POSTGRES_ADMIN", kept["ARN"])
+    secret = boto3.client("secretsmanager").create_secret(Name="rds!db", SecretString=json.dumps(admin))
+    monkeypatch.setenv("POSTGRES_ADMIN", secret["ARN"])
     monkeypatch.setenv("POSTGRES_HOST", f"127.0.0.1:{postgres.port}")
     monkeypatch.setenv("NAME", NAME)
 
 
-def begin(name: str) -> str:
+def initialise_secret(name: str) -> str:
     """Makes a secret as Terraform does, and answers with its name at AWS."""
     arn = str(boto3.client("secretsmanager").create_secret(Name=f"{NAME}/{name}")["ARN"])
     assert rotation.handler({"begin": arn}, None) == {"secret": f"{NAME}/{name}"}
@@ -62,29 +62,32 @@ def connect(secret: dict[str, str]) -> Connection:
 
 
 def test_the_old_password_goes_on_until_the_one_after_the_new_one() -> None:
-    arn = begin("query/postgres")
+    arn = initialise_secret("query/postgres")
     first = value(arn)
-    open_since_then = connect(first)
+    old_connection = connect(first)
     rotate(arn)
     second = value(arn)
     assert second["username"] != first["username"]
     for secret in (first, second):
         assert connect(secret).run("SELECT 1") == [[1]]
     rotate(arn)
-    assert open_since_then.run("SELECT 1") == [[1]]
+    assert old_connection.run("SELECT 1") == [[1]]
     with pytest.raises(DatabaseError, match="password authentication failed"):
         connect(first)
 
 
 def test_a_first_value_is_made_once() -> None:
-    arn = begin("query/postgres")
+    arn = initialise_secret("query/postgres")
     first = value(arn)
     rotation.handler({"begin": arn}, None)
     assert value(arn) == first
 
 
 def test_each_role_may_do_in_the_database_what_it_does_and_no_more() -> None:
-    roles = {role: connect(value(begin(f"{role}/postgres"))) for role in ("migrate", "projector", "query", "command")}
+    roles = {
+        role: connect(value(initialise_secret(f"{role}/postgres")))
+        for role in ("migrate", "projector", "query", "command")
+    }
     suffix = uuid.uuid4().hex
     seats, subjects = f"public.seats_{suffix}", f"usher_subjects.keys_{suffix}"
     staff, outbox = f"usher_staff.keys_{suffix}", f"usher_webhooks.messages_{suffix}"
@@ -118,7 +121,7 @@ def keys(arn: str) -> list[str]:
 
 def test_a_key_is_known_for_a_whole_period_before_it_is_used() -> None:
     for kind in ("draw", "pass", "receipt"):
-        arn = begin(f"command/{kind}")
+        arn = initialise_secret(f"command/{kind}")
         rings = [keys(arn)]
         for _ in range(4):
             rotate(arn)
@@ -129,7 +132,7 @@ def test_a_key_is_known_for_a_whole_period_before_it_is_used() -> None:
 
 
 def test_draw_keys_are_kept_for_openings_that_were_scheduled_with_them() -> None:
-    arn = begin("command/draw")
+    arn = initialise_secret("command/draw")
     first = keys(arn)[0]
     for _ in range(12):
         rotate(arn)
@@ -137,7 +140,7 @@ def test_draw_keys_are_kept_for_openings_that_were_scheduled_with_them() -> None
 
 
 def test_rotation_never_drops_a_receipt_key() -> None:
-    arn = begin("command/receipt")
+    arn = initialise_secret("command/receipt")
     for _ in range(40):
         before = set(keys(arn))
         rotate(arn)
@@ -151,25 +154,25 @@ def test_redis_takes_the_new_password_beside_the_old_one(monkeypatch: pytest.Mon
     new = passwords.new("query", old)
     assert new["username"] == "usher-prod-query"
     # moto knows users of ElastiCache, and cannot change them. This checks what is asked against AWS's own description.
-    with Stubber(cache) as answers:
+    with Stubber(cache) as stubber:
         mode: dict[str, Any] = {"Type": "password", "Passwords": [new["password"], old["password"]]}
         # Four minutes for an earlier change, and four for this one.
         statuses = [{"Users": [{"Status": status}]} for status in ["modifying"] * 48 + ["active"]]
         for status in statuses:
-            answers.add_response("describe_users", status)
-        answers.add_response("modify_user", {}, {"UserId": "usher-prod-query", "AuthenticationMode": mode})
+            stubber.add_response("describe_users", status)
+        stubber.add_response("modify_user", {}, {"UserId": "usher-prod-query", "AuthenticationMode": mode})
         for status in statuses:
-            answers.add_response("describe_users", status)
+            stubber.add_response("describe_users", status)
         slept: list[float] = []
         monkeypatch.setattr(redis_users, "time", SimpleNamespace(sleep=slept.append, monotonic=lambda: sum(slept)))
         monkeypatch.setattr(boto3, "client", lambda _: cache)
         passwords.install("query", new, old)
-        answers.assert_no_pending_responses()
+        stubber.assert_no_pending_responses()
     [function] = [it.values for it in root("prod").all("aws_lambda_function") if "rotation" in it.address]
-    assert sum(slept) == 480 and function["timeout"] > 2 * redis_users.WAIT_S
+    assert sum(slept) == 480 and function["timeout"] > 2 * redis_users.TIMEOUT_S
 
 
 def test_another_step_is_refused_and_named() -> None:
-    arn = begin("command/draw")
+    arn = initialise_secret("command/draw")
     with pytest.raises(ValueError, match="no step dance"):
         rotation.handler({"SecretId": arn, "ClientRequestToken": str(uuid.uuid4()), "Step": "dance"}, None)

@@ -38,19 +38,19 @@ WITHOUT_RESOURCES = {
     "secretsmanager:ListSecrets",
 }
 # CloudShell does these for whoever opens one, and nobody else may.
-OF_SHELLS = {
+CLOUDSHELL_ACTIONS = {
     "ec2:CreateNetworkInterface",
     "ec2:CreateNetworkInterfacePermission",
     "ec2:CreateTags",
     "ec2:DeleteNetworkInterface",
 }
-LOOKS = re.compile(r"^[a-z0-9-]+:(Describe|Get|List)\*$")
+READ_ONLY_WILDCARD = re.compile(r"^[a-z0-9-]+:(Describe|Get|List)\*$")
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
 def test_only_the_edge_lets_strangers_in(name: str) -> None:
-    made = root(name)
-    for rule in made.all("aws_vpc_security_group_ingress_rule"):
+    tf_state = root(name)
+    for rule in tf_state.all("aws_vpc_security_group_ingress_rule"):
         # What is not set is made up, and then no network.
         if "module.followed" in rule.address:
             assert [rule.values[key] for key in ("cidr_ipv4", "from_port", "to_port")] == ["10.42.0.0/16", 9098, 9098]
@@ -58,11 +58,11 @@ def test_only_the_edge_lets_strangers_in(name: str) -> None:
             assert "/" not in f"{rule.values['cidr_ipv4']}{rule.values['cidr_ipv6']}", rule.address
         if rule.values["prefix_list_id"] == EDGE:
             assert "edge to load-balancer" in rule.address
-    assert all(it.values["internal"] for it in made.all("aws_lb"))
-    assert not any(it.values["publicly_accessible"] for it in made.all("aws_db_instance"))
-    for it in made.all("aws_ecs_service"):
+    assert all(it.values["internal"] for it in tf_state.all("aws_lb"))
+    assert not any(it.values["publicly_accessible"] for it in tf_state.all("aws_db_instance"))
+    for it in tf_state.all("aws_ecs_service"):
         assert not it.values["network_configuration"][0]["assign_public_ip"], it.address
-    for it in made.all("aws_msk_cluster"):
+    for it in tf_state.all("aws_msk_cluster"):
         [info] = it.values["broker_node_group_info"]
         assert info["connectivity_info"][0]["public_access"][0]["type"] == "DISABLED"
 
@@ -74,61 +74,65 @@ def test_aws_takes_the_descriptions_of_firewalls() -> None:
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
 def test_all_that_is_stored_is_encrypted_by_our_key(name: str) -> None:
-    made = root(name)
-    keys = {it.values["arn"] for it in made.all("aws_kms_key")}
-    database = made.one("aws_db_instance")
+    tf_state = root(name)
+    keys = {it.values["arn"] for it in tf_state.all("aws_kms_key")}
+    database = tf_state.one("aws_db_instance")
     # A restored database has the key of its backups.
-    source = made.one("aws_db_instance_automated_backups_replication") if name == "dr" else database
+    source = tf_state.one("aws_db_instance_automated_backups_replication") if name == "dr" else database
     assert database["storage_encrypted"] and source["kms_key_id"] in keys
-    for it in made.all("aws_elasticache_replication_group"):
+    for it in tf_state.all("aws_elasticache_replication_group"):
         assert str(it.values["at_rest_encryption_enabled"]) in ("true", "True") and it.values["kms_key_id"] in keys
-    for it in made.all("aws_msk_cluster"):
+    for it in tf_state.all("aws_msk_cluster"):
         assert it.values["encryption_info"][0]["encryption_at_rest_kms_key_arn"] in keys
-    assert all(it.values["kms_key_id"] in keys for it in made.all("aws_secretsmanager_secret"))
-    for it in made.all("aws_cloudwatch_log_group"):
+    assert all(it.values["kms_key_id"] in keys for it in tf_state.all("aws_secretsmanager_secret"))
+    for it in tf_state.all("aws_cloudwatch_log_group"):
         # The firewall's log is in another region, which our key is not in.
         assert it.values["kms_key_id"] in keys or it.values["name"].startswith("aws-waf-logs-"), it.address
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
 def test_servers_take_no_connection_without_tls(name: str) -> None:
-    made = root(name)
-    for it in made.all("aws_msk_cluster"):
+    tf_state = root(name)
+    for it in tf_state.all("aws_msk_cluster"):
         assert it.values["encryption_info"][0]["encryption_in_transit"] == [
             {"client_broker": "TLS", "in_cluster": True}
         ]
         assert it.values["client_authentication"][0]["unauthenticated"] is False
-    for it in made.all("aws_elasticache_replication_group"):
+    for it in tf_state.all("aws_elasticache_replication_group"):
         assert it.values["transit_encryption_enabled"] and it.values["transit_encryption_mode"] == "required"
-    [parameters] = [it.values["parameter"] for it in made.all("aws_db_parameter_group")]
+    [parameters] = [it.values["parameter"] for it in tf_state.all("aws_db_parameter_group")]
     assert {"name": "rds.force_ssl", "value": "1"}.items() <= parameters[0].items()
-    assert all(it.values["protocol"] == "HTTPS" for it in made.all("aws_lb_listener"))
-    for it in made.all("aws_cloudfront_distribution"):
+    assert all(it.values["protocol"] == "HTTPS" for it in tf_state.all("aws_lb_listener"))
+    for it in tf_state.all("aws_cloudfront_distribution"):
         behaviours = it.values["default_cache_behavior"] + it.values["ordered_cache_behavior"]
         assert {one["viewer_protocol_policy"] for one in behaviours} <= {"https-only", "redirect-to-https"}
-    for it in made.all("aws_cloudfront_vpc_origin"):
+    for it in tf_state.all("aws_cloudfront_vpc_origin"):
         assert it.values["vpc_origin_endpoint_config"][0]["origin_protocol_policy"] == "https-only"
 
 
 @pytest.mark.parametrize("name", [*ENVIRONMENTS, "account"])
 def test_nobody_may_do_everything_or_something_with_everything(name: str) -> None:
-    for who, statement in root(name).policies():
+    for address, statement in root(name).policies():
         actions = as_list(statement["Action"])
-        assert not any(action == "*" or action.endswith(":*") for action in actions), who
+        assert not any(action == "*" or action.endswith(":*") for action in actions), address
         if "*" in as_list(statement["Resource"]):
-            known = WITHOUT_RESOURCES | (OF_SHELLS if "aws:CalledVia" in json.dumps(statement) else set())
-            unnamed = [it for it in actions if it not in known and not LOOKS.match(it) and "cloudshell:" not in it]
-            assert not unnamed, f"{who}: {unnamed} of everything"
+            exempt = WITHOUT_RESOURCES | (CLOUDSHELL_ACTIONS if "aws:CalledVia" in json.dumps(statement) else set())
+            unscoped = [
+                it
+                for it in actions
+                if it not in exempt and not READ_ONLY_WILDCARD.match(it) and "cloudshell:" not in it
+            ]
+            assert not unscoped, f"{address}: {unscoped} of everything"
 
 
 @pytest.mark.parametrize("name", ENVIRONMENTS)
 def test_each_secret_is_read_by_one_role(name: str) -> None:
-    made = root(name)
+    tf_state = root(name)
     readers: Counter[str] = Counter()
-    for who, statement in made.policies():
-        if "secretsmanager:GetSecretValue" in as_list(statement["Action"]) and "rotation" not in who:
+    for address, statement in tf_state.policies():
+        if "secretsmanager:GetSecretValue" in as_list(statement["Action"]) and "rotation" not in address:
             readers.update(as_list(statement["Resource"]))
-    secrets = [it.values["arn"] for it in made.all("aws_secretsmanager_secret")]
+    secrets = [it.values["arn"] for it in tf_state.all("aws_secretsmanager_secret")]
     assert len(set(secrets)) == len(secrets)
     assert {secret: readers[secret] for secret in secrets} == dict.fromkeys(secrets, 1)
 
@@ -173,23 +177,27 @@ def settings(container: dict[str, Any]) -> dict[str, str]:
 
 
 def test_security_groups_let_each_role_reach_its_servers() -> None:
-    made = root("prod")
-    groups = {it.values["name"].removeprefix("usher-prod-"): it.values["id"] for it in made.all("aws_security_group")}
+    tf_state = root("prod")
+    groups = {
+        it.values["name"].removeprefix("usher-prod-"): it.values["id"] for it in tf_state.all("aws_security_group")
+    }
     ingress, egress = (
         {
             tuple(it.values[key] for key in ("security_group_id", "referenced_security_group_id", "from_port"))
-            for it in made.all(f"aws_vpc_security_group_{direction}_rule")
+            for it in tf_state.all(f"aws_vpc_security_group_{direction}_rule")
         }
         for direction in ("ingress", "egress")
     )
     servers = {"KAFKA__BROKERS": ("kafka", 9098), "REDIS__URL": ("redis", 6379), "POSTGRES__URL": ("postgres", 5432)}
     needed = [
         (role, *server)
-        for role, container in made.containers()
+        for role, container in tf_state.containers()
         for setting, server in servers.items()
         if f"USHER_{setting}" in settings(container)
     ]
-    listens = {role: settings(it).get("USHER_HTTP__LISTEN", "").rpartition(":")[2] for role, it in made.containers()}
+    listens = {
+        role: settings(it).get("USHER_HTTP__LISTEN", "").rpartition(":")[2] for role, it in tf_state.containers()
+    }
     for client, role in (("load-balancer", "command"), ("load-balancer", "query"), ("command", "command")):
         needed.append((client, role, int(listens[role])))
     for client, server, port in needed:
@@ -213,8 +221,8 @@ def test_security_groups_let_each_role_reach_its_servers() -> None:
 def test_a_role_has_the_kafka_permissions_that_it_needs(role: str, resource: str, actions: list[str]) -> None:
     allowed = {
         action
-        for who, statement in root("prod").policies()
-        if who.endswith(f'task["{role}"]') and resource in json.dumps(statement["Resource"])
+        for address, statement in root("prod").policies()
+        if address.endswith(f'task["{role}"]') and resource in json.dumps(statement["Resource"])
         for action in statement["Action"]
     }
     assert {f"kafka-cluster:{action}" for action in actions} <= allowed
@@ -224,7 +232,9 @@ def test_functions_that_scale_have_the_permissions_that_aws_validates() -> None:
     needed = {"application-autoscaling:RegisterScalableTarget", "ecs:DescribeServices", "ecs:UpdateService"}
     needed |= {"cloudwatch:DeleteAlarms", "cloudwatch:DescribeAlarms", "cloudwatch:PutMetricAlarm"}
     for function in ("module.ahead", "module.sleep"):
-        assert needed <= {action for who, it in root("dev").policies() if function in who for action in it["Action"]}
+        assert needed <= {
+            action for address, it in root("dev").policies() if function in address for action in it["Action"]
+        }
 
 
 def test_redis_never_evicts_keys() -> None:
@@ -251,9 +261,12 @@ def test_cloudfront_caches_only_what_usher_allows_and_separately_for_each_key() 
 
 
 def test_gitlab_is_routed_in_both_directions_and_the_pipeline_uses_that_network() -> None:
-    made = root("account", "with_a_peered_gitlab")
-    assert {it.values["destination_cidr_block"] for it in made.all("aws_route")} == {"10.39.0.0/24", "172.16.0.0/16"}
-    assert {it.values["destination_cidr_block"] for it in made.all("aws_ec2_client_vpn_route")} == {"172.16.0.0/16"}
-    assert made.one("aws_ec2_client_vpn_endpoint")["dns_servers"] == ["10.39.0.2"]
-    [network] = made.one("aws_codeconnections_host")["vpc_configuration"]
-    assert network["vpc_id"] == made.one("aws_route53_zone_association")["vpc_id"]
+    tf_state = root("account", "with_a_peered_gitlab")
+    assert {it.values["destination_cidr_block"] for it in tf_state.all("aws_route")} == {
+        "10.39.0.0/24",
+        "172.16.0.0/16",
+    }
+    assert {it.values["destination_cidr_block"] for it in tf_state.all("aws_ec2_client_vpn_route")} == {"172.16.0.0/16"}
+    assert tf_state.one("aws_ec2_client_vpn_endpoint")["dns_servers"] == ["10.39.0.2"]
+    [network] = tf_state.one("aws_codeconnections_host")["vpc_configuration"]
+    assert network["vpc_id"] == tf_state.one("aws_route53_zone_association")["vpc_id"]

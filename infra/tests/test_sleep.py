@@ -44,8 +44,8 @@ def state() -> tuple[dict[str, int], int, bool, str]:
     ]
     [database] = boto3.client("rds").describe_db_instances()["DBInstances"]
     counts = {service["serviceName"]: service["desiredCount"] for service in services}
-    rests = target.get("SuspendedState", {}).get("DynamicScalingOutSuspended", False)
-    return counts, target["MinCapacity"], rests, database["DBInstanceStatus"]
+    is_suspended = target.get("SuspendedState", {}).get("DynamicScalingOutSuspended", False)
+    return counts, target["MinCapacity"], is_suspended, database["DBInstanceStatus"]
 
 
 def test_asleep_nothing_runs_and_nothing_wakes_it() -> None:

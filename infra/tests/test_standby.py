@@ -6,15 +6,22 @@ from applied import Root, root
 from workspace import INFRA
 
 
-def guarded(made: Root) -> set[str]:
-    return {it for guard in made.resources if ".guard" in guard.address for it in guard.values["triggers_replace"]}
+def guarded(tf_state: Root) -> set[str]:
+    return {it for guard in tf_state.resources if ".guard" in guard.address for it in guard.values["triggers_replace"]}
 
 
 def test_the_log_its_backups_and_the_keys_are_guarded() -> None:
-    for made in (root("prod"), root("dr")):
-        rings = [it.values for it in made.all("aws_secretsmanager_secret") if it.values["name"].endswith("/receipt")]
-        needed = [made.one("aws_msk_cluster"), made.one("aws_db_instance"), made.all("aws_kms_key")[0].values, *rings]
-        assert {it["arn"] for it in needed} <= guarded(made)
+    for tf_state in (root("prod"), root("dr")):
+        rings = [
+            it.values for it in tf_state.all("aws_secretsmanager_secret") if it.values["name"].endswith("/receipt")
+        ]
+        needed = [
+            tf_state.one("aws_msk_cluster"),
+            tf_state.one("aws_db_instance"),
+            tf_state.all("aws_kms_key")[0].values,
+            *rings,
+        ]
+        assert {it["arn"] for it in needed} <= guarded(tf_state)
     standby = root("dr", "asleep")
     backups = standby.one("aws_db_instance_automated_backups_replication")["id"]
     assert guarded(standby) == {standby.one("aws_efs_file_system")["arn"], standby.one("aws_kms_key")["arn"], backups}
@@ -29,9 +36,9 @@ def test_every_secret_but_the_passwords_is_replicated_and_restored() -> None:
 
 
 def test_nothing_starts_before_the_restore() -> None:
-    made = root("dr", "awake")
-    assert {it.values["desired_count"] for it in made.all("aws_ecs_service")} == {0}
-    assert {it.values["service_namespace"] for it in made.all("aws_appautoscaling_target")} == {"kafka"}
+    tf_state = root("dr", "awake")
+    assert {it.values["desired_count"] for it in tf_state.all("aws_ecs_service")} == {0}
+    assert {it.values["service_namespace"] for it in tf_state.all("aws_appautoscaling_target")} == {"kafka"}
 
 
 def test_the_standby_owns_none_of_prods_dns_records() -> None:

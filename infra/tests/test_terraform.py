@@ -2,16 +2,16 @@
 
 import pytest
 
-from workspace import shared
+from workspace import shared_workspace
 
 
 @pytest.mark.parametrize("root", ["account", "dev", "prod", "dr"])
 def test_a_root_is_valid(root: str) -> None:
-    shared().run(root, "init", "-backend=false")
-    assert "Warning" not in shared().run(root, "validate")
+    shared_workspace().run(root, "init", "-backend=false")
+    assert "Warning" not in shared_workspace().run(root, "validate")
 
 
 def test_a_guard_refuses_deletion_and_replacement() -> None:
-    shared().run("modules/guard", "apply", "-auto-approve", '-var=ids=["log"]')
+    shared_workspace().run("modules/guard", "apply", "-auto-approve", '-var=ids=["log"]')
     for change in (["-destroy", '-var=ids=["log"]'], ['-var=ids=["another"]']):
-        assert "Instance cannot be destroyed" in shared().terraform("modules/guard", "plan", *change).stderr
+        assert "Instance cannot be destroyed" in shared_workspace().terraform("modules/guard", "plan", *change).stderr

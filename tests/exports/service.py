@@ -16,9 +16,9 @@ from pathlib import Path
 KEY = "operator-key-operator-key-operator-key"
 REFERENCES = {"3-7": "12345678901234567890123", "1E5": "=1+1"}
 
-with socket.socket() as spare:
-    spare.bind(("127.0.0.1", 0))
-    ADDRESS = f"127.0.0.1:{spare.getsockname()[1]}"
+with socket.socket() as probe:
+    probe.bind(("127.0.0.1", 0))
+    ADDRESS = f"127.0.0.1:{probe.getsockname()[1]}"
 
 
 def send(method, path, body=None):
@@ -66,9 +66,9 @@ def sell(name, opens_in=timedelta()):
 
 
 @contextmanager
-def serving(binary, **more):
+def serving(binary, **extra_settings):
     """Runs `serve` with `more` settings, and yields its working directory."""
-    settings = os.environ | {"USHER_AUTH__OPERATOR_KEY": KEY, "USHER_HTTP__LISTEN": ADDRESS} | more
+    settings = os.environ | {"USHER_AUTH__OPERATOR_KEY": KEY, "USHER_HTTP__LISTEN": ADDRESS} | extra_settings
     with (
         tempfile.TemporaryDirectory() as folder,
         subprocess.Popen([binary, "serve"], cwd=folder, env=settings, stderr=subprocess.DEVNULL) as usher,

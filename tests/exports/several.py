@@ -24,12 +24,12 @@ def exported(out, *flags):
     return rows(out)
 
 
-def named(names):
+def opening_flags(names):
     return [f"--opening={name}" for name in names]
 
 
-def together(names):
-    return sorted(row for name in names for row in single[name])
+def combined_rows(names):
+    return sorted(row for name in names for row in rows_by_opening[name])
 
 
 with serving(sys.argv[1], USHER_LOG__PARTITIONS="2") as folder:
@@ -37,23 +37,23 @@ with serving(sys.argv[1], USHER_LOG__PARTITIONS="2") as folder:
     ends = {name: sell(name, timedelta(hours=12)) for name in NAMES}
     partition = {name: end.split(".")[0] for name, end in ends.items()}
     assert len(set(partition.values())) == 2, partition
-    single = {name: exported(name, *named([name])) for name in NAMES}
-    assert exported("all", "--all") == together(NAMES)
+    rows_by_opening = {name: exported(name, *opening_flags([name])) for name in NAMES}
+    assert exported("all", "--all") == combined_rows(NAMES)
     assert sum(name == "bookings_v1.jsonl" for name, _ in rows("all")) == 2 * len(NAMES)
 
     # Of three openings that share a partition, the last is left out.
-    crowded = max(partition.values(), key=list(partition.values()).count)
-    first, second, last, *_ = (name for name in NAMES if partition[name] == crowded)
+    fullest_partition = max(partition.values(), key=list(partition.values()).count)
+    first, second, last, *_ = (name for name in NAMES if partition[name] == fullest_partition)
     others = [name for name in NAMES if name != last]
-    assert exported("some", *named([*others, first])) == together(others)
-    assert exported("early", "--all", "--as-of", ends[second]) == together([first, second])
+    assert exported("some", *opening_flags([*others, first])) == combined_rows(others)
+    assert exported("early", "--all", "--as-of", ends[second]) == combined_rows([first, second])
 
     for flags, code, message in [
-        (named([*NAMES, "typo"]), 2, "no records of opening `typo`"),
+        (opening_flags([*NAMES, "typo"]), 2, "no records of opening `typo`"),
         (["--all", "--as-of", "1.1000000"], 3, "before --as-of"),
         (["--all", "--as-of", "0.1"], 2, "has no openings"),
     ]:
         result = export("some", *flags)
         assert result.returncode == code and message in result.stderr, result
-        assert rows("some") == together(others)
+        assert rows("some") == combined_rows(others)
         assert not list((folder / "some").glob(".*")), "a temporary file is left"

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from applied import Root, root
-from deployment import SERVING, Deployment
+from deployment import LONG_RUNNING_ROLES, Deployment
 from processes import Process
 
 Document = dict[str, Any]
@@ -39,50 +39,50 @@ class ControlPlane(HTTPServer):
     def terraform(self, command: str) -> Document:
         if command == "apply":
             variables = json.loads((self.folder / "failover.auto.tfvars.json").read_text())
-            made = root("dr", "serving" if variables["answers_for_domain"] else "awake")
-            self.standby = self.standby or self.create(made)
-            self._load(made)
-        return {name: {"value": value} for name, value in self.made.outputs.items()}
+            tf_state = root("dr", "serving" if variables["answers_for_domain"] else "awake")
+            self.standby = self.standby or self.create(tf_state)
+            self._load(tf_state)
+        return {name: {"value": value} for name, value in self.tf_state.outputs.items()}
 
-    def ecs(self, action: str, asked: Document) -> Document:
+    def ecs(self, action: str, request: Document) -> Document:
         match action:
             case "DescribeServices":
-                return {"services": [self._describe(name) for name in asked["services"] if name in self.services]}
+                return {"services": [self._describe(name) for name in request["services"] if name in self.services]}
             case "DescribeTaskDefinition":
-                return {"taskDefinition": self.definitions[asked["taskDefinition"]]}
+                return {"taskDefinition": self.definitions[request["taskDefinition"]]}
             case "RegisterTaskDefinition":
-                arn = f"{asked['family']}:{len(self.definitions)}"
-                self.definitions[arn] = self.definitions[asked["family"]] = asked
+                arn = f"{request['family']}:{len(self.definitions)}"
+                self.definitions[arn] = self.definitions[request["family"]] = request
                 return {"taskDefinition": {"taskDefinitionArn": arn}}
             case "UpdateService":
-                self._update(asked["service"], asked)
+                self._update(request["service"], request)
                 return {}
             case "RunTask":
-                role = self.definitions[asked["taskDefinition"]]["family"].rpartition("-")[2]
-                self._start(role, asked["taskDefinition"], *asked["overrides"]["containerOverrides"])
+                role = self.definitions[request["taskDefinition"]]["family"].rpartition("-")[2]
+                self._start(role, request["taskDefinition"], *request["overrides"]["containerOverrides"])
                 return {"tasks": [{"taskArn": role}]}
             case "DescribeTasks":
-                code = self.processes[asked["tasks"][0]].child.poll()
+                code = self.processes[request["tasks"][0]].child.poll()
                 status = "RUNNING" if code is None else "STOPPED"
                 return {"tasks": [{"lastStatus": status, "containers": [{"name": "usher", "exitCode": code}]}]}
         raise NotImplementedError(action)
 
-    def primary_ecs(self, action: str, asked: Document) -> Document:
-        assert self.primary_roles and asked["cluster"] == self.primary.name
+    def primary_ecs(self, action: str, request: Document) -> Document:
+        assert self.primary_roles and request["cluster"] == self.primary.name
         if action == "UpdateService":
-            assert asked["desiredCount"] == 0
-            self.primary_roles[asked["service"]].child.terminate()
+            assert request["desiredCount"] == 0
+            self.primary_roles[request["service"]].child.terminate()
             return {}
         assert action == "DescribeServices"
-        running = {name: int(self.primary_roles[name].child.poll() is None) for name in asked["services"]}
+        running = {name: int(self.primary_roles[name].child.poll() is None) for name in request["services"]}
         return {"services": [{"serviceName": it, "runningCount": running[it], "pendingCount": 0} for it in running]}
 
-    def _load(self, made: Root) -> None:
-        self.made = made
-        for it in (it.values for it in made.all("aws_ecs_task_definition")):
+    def _load(self, tf_state: Root) -> None:
+        self.tf_state = tf_state
+        for it in (it.values for it in tf_state.all("aws_ecs_task_definition")):
             containers = json.loads(it["container_definitions"])
             self.definitions.setdefault(it["family"], {"family": it["family"], "containerDefinitions": containers})
-        for service in made.all("aws_ecs_service"):
+        for service in tf_state.all("aws_ecs_service"):
             name, cluster = service.values["name"], "usher-dr-log" if "log_copy" in service.address else "usher-dr"
             # Terraform ignores later changes to the counts of usher's roles, but not of the follower.
             if name not in self.services or name == "follow":
@@ -97,7 +97,7 @@ class ControlPlane(HTTPServer):
     def _update(self, name: str, changes: Document) -> None:
         service = self.services[name]
         service |= {key: changes[key] for key in ("taskDefinition", "desiredCount") if key in changes}
-        if name in SERVING or name == "follow":
+        if name in LONG_RUNNING_ROLES or name == "follow":
             if name in self.processes:
                 self.processes.pop(name).kill()
             if service["desiredCount"]:
@@ -111,12 +111,12 @@ class ControlPlane(HTTPServer):
         self.processes[role] = network.start(role, container, copy)
 
     def _describe(self, name: str) -> Document:
-        runs = name in self.processes and self.processes[name].child.poll() is None
-        state = "IN_PROGRESS" if runs else "FAILED"
-        if runs and name in SERVING and self.standby and self.standby.is_healthy(name):
+        is_running = name in self.processes and self.processes[name].child.poll() is None
+        state = "IN_PROGRESS" if is_running else "FAILED"
+        if is_running and name in LONG_RUNNING_ROLES and self.standby and self.standby.is_healthy(name):
             state = "COMPLETED"
         deployment = {"taskDefinition": self.services[name]["taskDefinition"], "rolloutState": state}
-        return self.services[name] | {"runningCount": int(runs), "pendingCount": 0, "deployments": [deployment]}
+        return self.services[name] | {"runningCount": int(is_running), "pendingCount": 0, "deployments": [deployment]}
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -131,9 +131,9 @@ class Handler(BaseHTTPRequestHandler):
             if self.server.primary_roles:
                 self._respond(f"primary {action}", json.dumps(self.server.primary_ecs(action, json.loads(body))))
         elif action:
-            asked = json.loads(body)
-            call = " ".join([action, asked.get("service") or asked.get("taskDefinition", "").partition(":")[0]])
-            self._respond(call, json.dumps(self.server.ecs(action, asked)))
+            request = json.loads(body)
+            call = " ".join([action, request.get("service") or request.get("taskDefinition", "").partition(":")[0]])
+            self._respond(call, json.dumps(self.server.ecs(action, request)))
         else:
             self._respond(f"terraform {self.path[1:]}", json.dumps(self.server.terraform(self.path[1:])))
 

@@ -19,8 +19,8 @@ import pytest
 from control_plane import ControlPlane
 
 from applied import Root, root
-from deployment import SERVING, Deployment
-from processes import WITHIN_S, until
+from deployment import LONG_RUNNING_ROLES, Deployment
+from processes import TIMEOUT_S, until
 from servers import Postgres
 from visitors import Visitor, request, scan, schedule
 from workspace import INFRA
@@ -53,7 +53,7 @@ class Sale:
         self.visitors = [pool.submit(self._buy) for _ in range(8)]
         pool.shutdown(wait=False)
 
-    def go_on(self, tickets: int) -> None:
+    def wait_for_sales(self, tickets: int) -> None:
         total = len(self.sold) + tickets
         until(lambda: [it.result() for it in self.visitors if it.done()] or len(self.sold) >= total, "sales")
 
@@ -79,8 +79,8 @@ class Runbook:
         path = f"{folder}:{Path(sys.executable).parent}:{os.environ['PATH']}"
         self.environment = os.environ | {"PATH": path, "AWS_ENDPOINT_URL_ECS": url, "AWS_ENDPOINT_URL_CLOUDFRONT": url}
 
-    def run(self, *more: str, kill_after: str = "") -> int:
-        script = subprocess.Popen([*self.command, *more], cwd=self.folder, env=self.environment)
+    def run(self, *extra_arguments: str, kill_after: str = "") -> int:
+        script = subprocess.Popen([*self.command, *extra_arguments], cwd=self.folder, env=self.environment)
         self.plane.after_call = lambda call: script.kill() if call == kill_after else None
         return script.wait()
 
@@ -108,10 +108,10 @@ class Regions:
         self.first, second = (Stack(cleanup, folder / name) for name in ("first", "second"))
         self.prod = Deployment(cleanup, root("prod"), Postgres(cleanup, version), self.first.brokers, folder / "prod")
         self.receivers = add_webhook_receiver(f"{self.prod.url}/metrics")
-        self.roles = dict(zip(SERVING, self.prod.start_all(), strict=True))
+        self.roles = dict(zip(LONG_RUNNING_ROLES, self.prod.start_all(), strict=True))
 
-        def create_standby(made: Root) -> Deployment:
-            return Deployment(cleanup, made, backup, second.brokers, folder / "dr")
+        def create_standby(tf_state: Root) -> Deployment:
+            return Deployment(cleanup, tf_state, backup, second.brokers, folder / "dr")
 
         shutil.copytree(INFRA, folder / "infra", ignore=shutil.ignore_patterns(".*"))
         self.plane = ControlPlane(self.prod, create_standby, folder / "infra/dr")
@@ -119,13 +119,13 @@ class Regions:
         self.runbook = Runbook(self.plane, folder)
         schedule(self.prod.url + OPENING, seats=4000)
         self.sale = Sale(self.prod.url + OPENING)
-        self.sale.go_on(50)
+        self.sale.wait_for_sales(50)
         # As on RDS, the database's backup is older than the copy of the log.
         backup = Postgres(cleanup, version, backup_of=self.prod.postgres)
-        self.sale.go_on(50)
+        self.sale.wait_for_sales(50)
         self.copied = {seat for _, seat, _ in list(self.sale.sold)}
         until(lambda: self.copied <= booked_seats(folder / "infra/dr/efs/log.usher"), "the follower")
-        self.sale.go_on(100)
+        self.sale.wait_for_sales(100)
 
 
 def booked_seats(copy: Path) -> set[str]:
@@ -175,11 +175,11 @@ def test_a_failover_from_a_running_primary_stops_it_and_loses_nothing(cleanup: E
     plane.primary_roles = regions.roles
     # The copy is behind when the failover begins, and the sale goes on.
     plane.processes["follow"].kill()
-    sale.go_on(50)
+    sale.wait_for_sales(50)
 
     began_at = time.monotonic()
     assert regions.runbook.run(kill_after="primary UpdateService") == -9
-    regions.roles["command"].child.wait(WITHIN_S)
+    regions.roles["command"].child.wait(TIMEOUT_S)
     assert regions.runbook.run() == 0
     assert plane.standby
     opening = plane.standby.url + OPENING
@@ -191,7 +191,7 @@ def test_a_failover_from_a_running_primary_stops_it_and_loses_nothing(cleanup: E
     print(f"\n{len(lost)} of {len(sale.sold)} tickets lost from a running primary: RTO {rto:.0f} s")
     assert not lost
     assert Visitor(opening).hold(sale.sold[-1][1])[1].status == 409, "the last sold seat stays sold"
-    assert [role.child.poll() for role in regions.roles.values()] == [0] * len(SERVING)
+    assert [role.child.poll() for role in regions.roles.values()] == [0] * len(LONG_RUNNING_ROLES)
     assert Visitor(regions.prod.url + OPENING).join().status == 502, "the old region sells nothing"
     targets = boto3.client("application-autoscaling").describe_scalable_targets(ServiceNamespace="ecs")
     assert not targets["ScalableTargets"], "autoscaling would restart it"
@@ -241,7 +241,7 @@ def test_tickets_sold_before_a_failover_scan_after_it(
     )
     records = boto3.client("route53").list_resource_record_sets(HostedZoneId=regions.zone)["ResourceRecordSets"]
     targets = {it["Type"]: it["AliasTarget"]["DNSName"] for it in records if "AliasTarget" in it}
-    assert targets == dict.fromkeys(("A", "AAAA"), plane.made.outputs["edge"]["host"])
+    assert targets == dict.fromkeys(("A", "AAAA"), plane.tf_state.outputs["edge"]["host"])
 
     plane.calls.clear()
     assert runbook.run("--primary-is-lost") == 0
